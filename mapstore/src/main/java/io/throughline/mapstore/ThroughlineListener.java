@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
+import io.throughline.mapstore.hazelcast.ServiceFiles;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.hazelcast.transport.Transport;
@@ -77,6 +78,7 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
         }
         Throughline grid = Throughline.open(Path.of(configFile));
         try {
+            ServiceFiles.require(instance.getConfig());
             if (grid.config().security() != null) {
                 Transport.of(MemberInternals.of(instance), grid.config().file()); // refuses a stock member
             }

@@ -60,6 +60,7 @@ public final class ResilientGrid implements AutoCloseable {
                     "the Hazelcast instance serializes in little-endian order, so its keys would"
                             + " be written to the wrong shards. Remove byte-order and use-native-byte-order from its configuration.");
         }
+        HazelcastRuntime.registerEnvelopes(hazelcast);
         return new ResilientGrid(hazelcast, openShards(hazelcast, throughlineYaml, meters), meters);
     }
 

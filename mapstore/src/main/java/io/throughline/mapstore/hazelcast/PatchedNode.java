@@ -75,6 +75,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
     /** @param transport null for a grid without TLS and logins */
     public static HazelcastInstance start(Config config, Set<Patch> switchedOff, @Nullable Transport transport) {
+        ServiceFiles.restore(config);
         return HazelcastInstanceFactory.newHazelcastInstance(
                 config, config.getInstanceName(), new PatchedNode(switchedOff, transport));
     }

@@ -2,10 +2,12 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.serialization.impl.AbstractSerializationService;
 import com.hazelcast.internal.util.Clock;
 import com.hazelcast.internal.util.HashUtil;
 import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
+import io.throughline.mapstore.attempt.AttemptHook;
 import java.nio.ByteOrder;
 
 /** Internal functions of Hazelcast that have no public counterpart. Stateless. */
@@ -27,6 +29,19 @@ public final class HazelcastRuntime {
         return hazelcast instanceof SerializationServiceSupport support
                 ? ((InternalSerializationService) support.getSerializationService()).getByteOrder()
                 : ByteOrder.BIG_ENDIAN;
+    }
+
+    /**
+     * Gives a running client or member the serializer of envelopes, whose service file a fat jar may have lost. Hazelcast keeps the
+     * serializer that it has already.
+     */
+    public static void registerEnvelopes(HazelcastInstance hazelcast) {
+        if (hazelcast instanceof SerializationServiceSupport support
+                && support.getSerializationService() instanceof AbstractSerializationService service) {
+            AttemptHook hook = new AttemptHook();
+            hook.setHazelcastInstance(hazelcast);
+            service.register(hook.getSerializationType(), hook.createSerializer());
+        }
     }
 
     /** @param serializedKey the key as Hazelcast serializes it, without the header that holds its type */
