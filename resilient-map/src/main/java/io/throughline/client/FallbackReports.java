@@ -3,6 +3,7 @@ package io.throughline.client;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.common.Daemons;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ final class FallbackReports implements Runnable {
     private final MemberBreakers breakers;
     private final AtomicBoolean isTelling = new AtomicBoolean();
     private long told;
+    private volatile @Nullable Thread teller;
 
     FallbackReports(HazelcastInstance hazelcast, ClientMeters meters, MemberBreakers breakers) {
         this.hazelcast = hazelcast;
@@ -39,7 +41,15 @@ final class FallbackReports implements Runnable {
         if ((fallbacks > told || open > 0) && isTelling.compareAndSet(false, true)) {
             told = fallbacks;
             // Of its own: with members that are stalled it may wait for minutes, and then it alone.
-            Daemons.start("throughline-client-report", () -> tell(fallbacks, open));
+            teller = Daemons.start("throughline-client-report", () -> tell(fallbacks, open));
+        }
+    }
+
+    /** Ends a report that still waits for a member. Call it after the last run. */
+    void cancel() {
+        Thread last = teller;
+        if (last != null) {
+            last.interrupt();
         }
     }
 

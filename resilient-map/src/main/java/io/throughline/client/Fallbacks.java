@@ -39,6 +39,7 @@ final class Fallbacks implements AutoCloseable {
     private final Invalidations invalidations;
     private final ReadReports readReports = new ReadReports();
     private final ClientMeters meters;
+    private final FallbackReports reports;
     private final ScheduledThreadPoolExecutor timer = newTimer();
     private final Timeouts timeouts = new Timeouts();
     private final ExecutorService completions = newPool("throughline-client", CORES);
@@ -66,8 +67,8 @@ final class Fallbacks implements AutoCloseable {
         meters.gauges(breakers, overlay);
         shards.onShards(names -> meters.showLanes(names.stream().map(lanes::of).toList(), shards));
         long seconds = FallbackReports.EVERY_SECONDS;
-        var unused = timer.scheduleWithFixedDelay(
-                new FallbackReports(hazelcast, meters, breakers), seconds, seconds, TimeUnit.SECONDS);
+        this.reports = new FallbackReports(hazelcast, meters, breakers);
+        var unused = timer.scheduleWithFixedDelay(reports, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */
@@ -205,6 +206,7 @@ final class Fallbacks implements AutoCloseable {
         shards.finishWrites();
         invalidations.close();
         lanes.close();
+        reports.cancel();
         blockingCalls.shutdown();
         deserializers.shutdown();
         completions.shutdown();

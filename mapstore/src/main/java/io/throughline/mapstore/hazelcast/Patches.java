@@ -23,6 +23,7 @@ import io.throughline.mapstore.hazelcast.correction.cluster.MemberRetries;
 import io.throughline.mapstore.hazelcast.correction.cluster.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.cluster.RecentlyHeard;
 import io.throughline.mapstore.hazelcast.correction.record.AtMostOnce;
+import io.throughline.mapstore.hazelcast.correction.record.LocalAnswers;
 import io.throughline.mapstore.hazelcast.correction.record.OperationQueues;
 import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
@@ -416,6 +417,7 @@ public final class Patches implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        LocalAnswers.failAll(engine);
     }
 
     /** Returns the hits and misses of each map, which are counted from {@link #installCore} on. */

@@ -206,9 +206,10 @@ final class DirectShard implements AutoCloseable {
         close();
     }
 
-    /** Closes the connections. */
+    /** Closes the connections, and lets the threads end. */
     @Override
     public void close() {
+        writes.releaseThreads();
         standbys.close();
         pool.close();
     }

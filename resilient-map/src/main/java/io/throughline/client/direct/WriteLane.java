@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -61,9 +60,9 @@ final class WriteLane {
     private final TimeLimit ofBatches;
     private final TimeLimit ofParts;
     private final Semaphore connections;
-    private final ScheduledExecutorService threads;
-    private final ScheduledExecutorService sideThreads;
-    private final ScheduledExecutorService failures;
+    private final ScheduledThreadPoolExecutor threads;
+    private final ScheduledThreadPoolExecutor sideThreads;
+    private final ScheduledThreadPoolExecutor failures;
     private final DistributionSummary batchRows;
     private final Map<QueueName, WriteQueue> queues = new ConcurrentHashMap<>();
     private final Map<Row, PendingWrite> suspects = new ConcurrentHashMap<>();
@@ -92,7 +91,7 @@ final class WriteLane {
     }
 
     /** Idle threads end, so a lane needs no shutdown. That of a removed shard can still hand its writes on. */
-    private static ScheduledExecutorService threads(String name, int size) {
+    private static ScheduledThreadPoolExecutor threads(String name, int size) {
         ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(size, Daemons.named(name));
         threads.setKeepAliveTime(10, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
@@ -293,7 +292,7 @@ final class WriteLane {
         later(failures, nanos, write::answer);
     }
 
-    private static void later(ScheduledExecutorService threads, long nanos, Runnable task) {
+    private static void later(ScheduledThreadPoolExecutor threads, long nanos, Runnable task) {
         var unused = threads.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
@@ -304,6 +303,11 @@ final class WriteLane {
 
     void refuseMore() {
         closed = true;
+    }
+
+    /** Lets idle threads end at once, so that they do not outlive the client. The lane still answers or hands on what it has. */
+    void releaseThreads() {
+        List.of(threads, sideThreads, failures).forEach(pool -> pool.setKeepAliveTime(10, TimeUnit.MILLISECONDS));
     }
 
     void removeMeters(MeterRegistry meters) {

@@ -21,7 +21,7 @@ public abstract class LocalOperation extends MapOperation implements MutatingOpe
     /** Returns the keys that the operation may have changed. */
     protected abstract List<Data> keys();
 
-    /** The answer is a failure if this member does not own the partition. */
+    /** The answer is a failure if this member does not own the partition, or shuts down first. */
     public final CompletableFuture<?> start(NodeEngine engine, int partition) {
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         address(engine, partition);
@@ -33,6 +33,7 @@ public abstract class LocalOperation extends MapOperation implements MutatingOpe
             }
         });
         engine.getOperationService().execute(this);
+        LocalAnswers.expect(engine, answer);
         return answer;
     }
 
