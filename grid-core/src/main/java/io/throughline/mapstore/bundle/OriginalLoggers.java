@@ -3,6 +3,7 @@ package io.throughline.mapstore.bundle;
 import java.util.Map;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
+import org.slf4j.helpers.NOPLoggerFactory;
 
 /**
  * Takes the place of SLF4J's {@code LoggerFactory} in the bundles, whose calls the build redirects here (pom.xml). Relocated libraries
@@ -29,8 +30,26 @@ public final class OriginalLoggers {
         return getILoggerFactory().getLogger(original);
     }
 
-    /** A direct call would be redirected to this very class. */
+    /** Falls back to java.util.logging if SLF4J 2 has found no provider. An application that has added slf4j-nop wants no log. */
     public static ILoggerFactory getILoggerFactory() {
+        ILoggerFactory chosen = chosenFactory();
+        boolean lacksProvider = chosen instanceof NOPLoggerFactory
+                && hasClass("org.slf4j.helpers.LegacyAbstractLogger")
+                && !hasClass("org.slf4j.nop.NOPServiceProvider");
+        return lacksProvider ? JdkLogger.factory() : chosen;
+    }
+
+    private static boolean hasClass(String name) {
+        try {
+            Class.forName(name, false, Logger.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
+    }
+
+    /** A direct call would be redirected to this very class. */
+    private static ILoggerFactory chosenFactory() {
         try {
             return (ILoggerFactory) Class.forName(Logger.class.getName() + "Factory")
                     .getMethod("getILoggerFactory")
