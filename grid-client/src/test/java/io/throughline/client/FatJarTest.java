@@ -71,12 +71,17 @@ class FatJarTest {
                 IntStream.range(0, KEYS).forEach(key -> carts.delete("key-" + key));
             };
 
-            new FatJar(hazelcastFirst).run(
-                    config.file(),
-                    secure.authority(),
-                    member.getConfig().getClusterName(),
-                    "127.0.0.1:" + member.getCluster().getLocalMember().getAddress().getPort(),
-                    deleteAll);
+            new FatJar(hazelcastFirst)
+                    .run(
+                            config.file(),
+                            secure.authority(),
+                            member.getConfig().getClusterName(),
+                            "127.0.0.1:"
+                                    + member.getCluster()
+                                            .getLocalMember()
+                                            .getAddress()
+                                            .getPort(),
+                            deleteAll);
 
             assertThat(database.sum("SELECT count(value) FROM carts.entries")).isZero();
             assertThat(database.sum("SELECT count(value) FROM kv.entries")).isEqualTo(KEYS);
@@ -109,7 +114,11 @@ class FatJarTest {
                     .setProperty("hazelcast.phone.home.enabled", "false")
                     .setProperty("hazelcast.socket.bind.any", "false");
             config.getJetConfig().setEnabled(false);
-            config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+            config.getNetworkConfig()
+                    .setPort(0)
+                    .getInterfaces()
+                    .setEnabled(true)
+                    .addInterface("127.0.0.1");
             JoinConfig join = config.getNetworkConfig().getJoin();
             join.getAutoDetectionConfig().setEnabled(false);
             join.getMulticastConfig().setEnabled(false);
@@ -119,12 +128,16 @@ class FatJarTest {
 
         private void putAsClient() {
             ClientConfig config = new ClientConfig().setClusterName(cluster).setBackupAckToClientEnabled(false);
-            config.getNetworkConfig().addAddress(address).getAutoDetectionConfig().setEnabled(false);
+            config.getNetworkConfig()
+                    .addAddress(address)
+                    .getAutoDetectionConfig()
+                    .setEnabled(false);
             GridTls.login(config, authority, USER, SecureDatabase.passwordOf(USER));
             HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
             try (ResilientGrid resilient = ResilientGrid.open(client, settings)) {
                 ResilientMap<String> kv = resilient.map("kv");
-                await().until(() -> IntStream.range(0, KEYS).allMatch(key -> kv.put("key-" + key, "milk") == ServedBy.CACHE));
+                await().until(() ->
+                        IntStream.range(0, KEYS).allMatch(key -> kv.put("key-" + key, "milk") == ServedBy.CACHE));
             } finally {
                 client.shutdown();
             }
@@ -147,7 +160,8 @@ class FatJarTest {
         @Override
         public Enumeration<URL> findResources(String name) throws IOException {
             List<URL> files = Collections.list(super.findResources(name));
-            if (name.startsWith("META-INF/services/com.hazelcast.") && !files.stream().allMatch(FatJar::isOfHazelcast)) {
+            if (name.startsWith("META-INF/services/com.hazelcast.")
+                    && !files.stream().allMatch(FatJar::isOfHazelcast)) {
                 files.removeIf(file -> isOfHazelcast(file) != hazelcastFirst);
             }
             return Collections.enumeration(files);
@@ -158,8 +172,8 @@ class FatJarTest {
         }
 
         void run(Object... arguments) throws ReflectiveOperationException {
-            Runnable application =
-                    (Runnable) loadClass(Application.class.getName()).getConstructors()[0].newInstance(arguments);
+            Runnable application = (Runnable)
+                    loadClass(Application.class.getName()).getConstructors()[0].newInstance(arguments);
             ClassLoader before = Thread.currentThread().getContextClassLoader();
             Thread.currentThread().setContextClassLoader(this);
             try {

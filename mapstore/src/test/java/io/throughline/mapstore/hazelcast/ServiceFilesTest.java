@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServiceFilesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"DataSerializerHook", "SerializerHook", "spi.impl.servicemanager.ServiceDescriptorProvider"})
+    @ValueSource(
+            strings = {"DataSerializerHook", "SerializerHook", "spi.impl.servicemanager.ServiceDescriptorProvider"})
     void a_copy_has_the_lines_of_hazelcast_and_ours(String service) throws IOException {
         assertThat(classesIn("io/throughline/mapstore/hazelcast/com.hazelcast." + service + ".txt"))
                 .containsExactlyElementsOf(classesIn("META-INF/services/com.hazelcast." + service));

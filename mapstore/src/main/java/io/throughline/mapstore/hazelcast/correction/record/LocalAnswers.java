@@ -20,8 +20,9 @@ public final class LocalAnswers {
     private LocalAnswers() {}
 
     static void expect(NodeEngine engine, CompletableFuture<?> answer) {
-        LocalAnswers answers = (LocalAnswers)
-                engine.getHazelcastInstance().getUserContext().computeIfAbsent(USER_CONTEXT_KEY, key -> new LocalAnswers());
+        LocalAnswers answers = (LocalAnswers) engine.getHazelcastInstance()
+                .getUserContext()
+                .computeIfAbsent(USER_CONTEXT_KEY, key -> new LocalAnswers());
         answers.open.add(answer);
         var unused = answer.whenComplete((result, failure) -> answers.open.remove(answer));
         // isRunning() is false too early, while a leaving member still serves its partitions.
