@@ -28,6 +28,7 @@ from throughline import (
     SettingsError,
     near_copies,
 )
+from throughline.overlay import Overlay
 
 LABEL = "throughline-near-cache:kv"
 
@@ -281,6 +282,33 @@ def test_the_overlay_comes_before_a_copy(connect: Connect, kv: BlockingMap, key:
     kv.set(key, "theirs")
     assert map.put_if_absent(key, "mine").current == "theirs"
     assert map.get(key) == Reading("theirs", ServedBy.SHARD)
+
+
+def test_a_copy_does_not_answer_just_after_its_key_has_left_the_overlay(connect: Connect, kv: BlockingMap, key: str):
+    map = losing_invalidations(connect("kv")).map("kv")
+    overlay, overlay_clock = map._operations._overlay, Clock()
+    overlay._clock = overlay_clock.monotonic
+    assert map.get(key).value is None
+    kv.set(key, "theirs")
+    assert map.put_if_absent(key, "mine").current == "theirs"
+
+    overlay_clock.now = overlay._seconds  # The copy's own clock stands still, as if it had been made just now.
+
+    assert map.get(key) == Reading("theirs", ServedBy.CACHE)
+
+
+@pytest.mark.parametrize("note", [Overlay.add, Overlay.read_again, Overlay.release_partition])
+def test_copies_are_distrusted_for_the_overlay_and_their_time_to_live(note: Callable[[Overlay, int], None]):
+    clock = Clock()
+    overlay = Overlay(7, clock.monotonic, lambda _: 1, near_seconds=5)
+    note(overlay, 1)
+
+    clock.now = 11.9
+    note(overlay, 2)  # Old keys are forgotten when another comes.
+    assert 1 not in overlay
+    assert not overlay.trusts_near_cache(1)
+    clock.now = 12
+    assert overlay.trusts_near_cache(1)
 
 
 def test_it_sees_the_put_and_the_delete_of_another_client(connect: Connect, gets: Gets, kv: BlockingMap, key: str):

@@ -62,8 +62,9 @@ class MapOperations(Generic[V]):
         self.serialization = serialization
         self._conversions = Conversions(settings, serialization)
         self._stored = StoredValues(self._conversions, serialization, lambda: fallbacks.shards.values())
-        self._cache = Cache(proxy, self._conversions, NearCopies.of(proxy, fallbacks.settings.overlay))
-        self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic, self._cache.evictor.partition)
+        near = NearCopies.of(proxy, fallbacks.settings.overlay)
+        self._cache = Cache(proxy, self._conversions, near)
+        self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic, self._cache.evictor.partition, near.seconds if near else 0.0)
         fallbacks.overlays.append(self._overlay)
         self.timings = fallbacks.timings
         self._invalidations = Invalidations(self._cache.evictor, self._overlay, fallbacks.sweeps)

@@ -42,7 +42,7 @@ class NearCopies:
     """The copies of one map, by serialized key. It evicts those that were used longest ago. Thread-safe."""
 
     def __init__(self, seconds: float, size: int):
-        self._seconds = seconds
+        self.seconds = seconds
         self._size = size
         self._lock = threading.Lock()
         self._copies: OrderedDict[bytes, Copy] = OrderedDict()
@@ -94,7 +94,7 @@ class NearCopies:
         with self._lock:
             copy = self._current(serialized)
             if copy is None:
-                copy = self._copies[serialized] = Copy(time.monotonic() + self._seconds)
+                copy = self._copies[serialized] = Copy(time.monotonic() + self.seconds)
                 if len(self._copies) > self._size:
                     self._copies.popitem(last=False)
             return copy

@@ -15,8 +15,9 @@ class Overlay:
     until then a member may load or keep what was before. While an evict has no answer, its key stays.
     """
 
-    def __init__(self, seconds: float, clock: Callable[[], float], partition_of: Callable[[Key], int]):
+    def __init__(self, seconds: float, clock: Callable[[], float], partition_of: Callable[[Key], int], near_seconds: float = 0.0):
         self._seconds = seconds
+        self._near_seconds = near_seconds
         self._clock = clock
         self._lock = threading.Lock()
         # In the order of their ends, as all stay equally long. A plain dict finds its first key only by skipping the deleted ones.
@@ -30,10 +31,20 @@ class Overlay:
 
     def __contains__(self, key: Key) -> bool:
         with self._lock:
-            now = self._clock()
-            if key in self._evicts or self._until.get(key, 0.0) > now:
-                return True
-            return self._partitions_until > now and self._partitions.get(self._partition_of(key), 0.0) > now
+            return self._stays_beyond(key, self._clock())
+
+    def trusts_near_cache(self, key: Key) -> bool:
+        """Another grid of the same client, or a delayed get, can copy an old value while the key is here. That copy must have expired."""
+        if not self._near_seconds:
+            return False
+        with self._lock:
+            oldest_copy = self._clock() - self._near_seconds
+            return not self._stays_beyond(key, oldest_copy) and self._reread.get(key, -math.inf) <= oldest_copy
+
+    def _stays_beyond(self, key: Key, moment: float) -> bool:
+        if key in self._evicts or self._until.get(key, -math.inf) > moment:
+            return True
+        return self._partitions_until > moment and self._partitions.get(self._partition_of(key), -math.inf) > moment
 
     def __len__(self) -> int:
         with self._lock:
@@ -97,6 +108,6 @@ class Overlay:
         ends[key] = now + self._seconds
         while True:
             oldest = next(iter(ends))
-            if ends[oldest] > now:
+            if ends[oldest] + self._near_seconds > now:
                 return
             del ends[oldest]

@@ -46,7 +46,7 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
     def start(self) -> "Future[Reading[V]]":
         if self._key in self._overlay:
             self._from_the_shard(cache_asked=False, again=True)
-        elif (copy := self._cache.near_copy(self._key)) is not None:
+        elif self._overlay.trusts_near_cache(self._key) and (copy := self._cache.near_copy(self._key)) is not None:
             # No member was asked, so the breaker learns nothing.
             self.succeed(copy)
         elif not self._breaker.allows():

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.member.SharedGrid;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,26 @@ class EnabledNearCacheTest {
                 .isEqualTo(new Reading<>("new", ServedBy.SHARD));
         kv.remove(removed);
         assertThat(kv.get(removed).value()).isNull();
+    }
+
+    @Test
+    void no_copy_answers_until_those_made_during_the_overlay_have_expired() {
+        try (ResilientGrid brief = open("fallback: {cache-timeout: 5s, overlay: 5s}\n")) {
+            ResilientMap<String> map = brief.map("kv");
+            String key = grid.freshKey();
+            long begun = System.nanoTime();
+            map.putIfAbsent(key, "new");
+
+            await().until(() -> {
+                assertThat(hazelcast.getMap("kv").get(key)).isEqualTo("new");
+                long hits = statistics().getHits();
+                return map.get(key).servedBy() == ServedBy.CACHE && statistics().getHits() > hits;
+            });
+
+            assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                    .as("the overlay and the Near Cache's time to live")
+                    .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+        }
     }
 
     @Test

@@ -1,9 +1,12 @@
 package io.throughline.client;
 
+import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,8 @@ final class Overlay {
     /** Stands in a {@link MapKey} for all keys of a partition. */
     private record Partition(int id) {}
 
+    private static final Duration LONGEST_NEAR_COPY = Duration.ofSeconds(NearCacheRules.TTL_SECONDS);
+
     private final RecentKeys<MapKey> recent;
 
     /** The keys that were read while they were here. */
@@ -28,16 +33,23 @@ final class Overlay {
 
     private final Duration timeToLive;
     private final ToIntFunction<Object> partitionOf;
+    private final LongSupplier nanoTime;
 
-    // These two spare a read the serialization of its key while no whole partition is here.
+    // These two spare a read the serialization of its key while no whole partition is here or remembered.
     private final AtomicInteger evictingPartitions = new AtomicInteger();
-    private volatile long partitionsEndNanos = System.nanoTime();
+    private volatile long partitionsEndNanos;
 
     Overlay(Duration timeToLive, ToIntFunction<Object> partitionOf) {
+        this(timeToLive, partitionOf, System::nanoTime);
+    }
+
+    Overlay(Duration timeToLive, ToIntFunction<Object> partitionOf, LongSupplier nanoTime) {
         this.timeToLive = timeToLive;
         this.partitionOf = partitionOf;
-        this.recent = new RecentKeys<>(timeToLive, System::nanoTime);
-        this.reread = new RecentKeys<>(timeToLive, System::nanoTime);
+        this.nanoTime = nanoTime;
+        this.partitionsEndNanos = nanoTime.getAsLong();
+        this.recent = new RecentKeys<>(timeToLive, LONGEST_NEAR_COPY, nanoTime);
+        this.reread = new RecentKeys<>(timeToLive, LONGEST_NEAR_COPY, nanoTime);
     }
 
     /** Notes a read that does not prolong the key's stay. It may have seen a write that the cache misses for one more time to live. */
@@ -76,20 +88,20 @@ final class Overlay {
 
     void partitionEvictionEnds(String map, int partition) {
         evictionEnds(map, new Partition(partition));
-        partitionsEndNanos = System.nanoTime() + timeToLive.toNanos();
+        partitionsEndNanos = nanoTime.getAsLong() + timeToLive.toNanos() + LONGEST_NEAR_COPY.toNanos();
         evictingPartitions.decrementAndGet();
     }
 
     boolean has(String map, Object key) {
-        return has(new MapKey(map, key)) || hasPartitionOf(map, key);
+        return has(new MapKey(map, key)) || partitionMatches(map, key, this::has);
     }
 
-    private boolean hasPartitionOf(String map, Object key) {
-        if (evictingPartitions.get() == 0 && System.nanoTime() - partitionsEndNanos >= 0) {
+    private boolean partitionMatches(String map, Object key, Predicate<MapKey> condition) {
+        if (evictingPartitions.get() == 0 && nanoTime.getAsLong() - partitionsEndNanos >= 0) {
             return false;
         }
         try {
-            return has(new MapKey(map, new Partition(partitionOf.applyAsInt(key))));
+            return condition.test(new MapKey(map, new Partition(partitionOf.applyAsInt(key))));
         } catch (RuntimeException shutDown) {
             return true; // Without Hazelcast, only the shard can answer.
         }
@@ -102,6 +114,19 @@ final class Overlay {
     /** Tells whether the key may be read from the cache, without an eviction first. */
     boolean trustsCache(String map, Object key) {
         return !has(map, key) && owedEviction(map, key) == null;
+    }
+
+    /**
+     * Tells whether a Near Cache may answer for the key. The application's {@code IMap} and {@link ReadReports} also make copies while the
+     * cache is not trusted, so all of those must have expired.
+     */
+    boolean trustsNearCache(String map, Object key) {
+        MapKey entry = new MapKey(map, key);
+        return !remembers(entry) && !reread.remembers(entry) && !partitionMatches(map, key, this::remembers);
+    }
+
+    private boolean remembers(MapKey entry) {
+        return evicting.containsKey(entry) || recent.remembers(entry);
     }
 
     long size() {

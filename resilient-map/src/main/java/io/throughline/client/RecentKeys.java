@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers each key for a fixed time after it was last added. Caffeine only frees the memory, because it does not prolong an entry that
- * is written again within a second (3.2.4). Thread-safe.
+ * Holds each key for a fixed time after it was last added, and remembers it for a while after that. Caffeine only frees the memory, because
+ * it does not prolong an entry that is written again within a second (3.2.4). Thread-safe.
  */
 final class RecentKeys<K> {
 
@@ -16,13 +16,15 @@ final class RecentKeys<K> {
 
     private final Cache<K, Long> ends;
     private final long stayNanos;
+    private final long rememberedNanos;
     private final LongSupplier nanoTime;
 
-    RecentKeys(Duration stay, LongSupplier nanoTime) {
+    RecentKeys(Duration stay, Duration remembered, LongSupplier nanoTime) {
         this.stayNanos = stay.toNanos();
+        this.rememberedNanos = remembered.toNanos();
         this.nanoTime = nanoTime;
         this.ends = Caffeine.newBuilder()
-                .expireAfterWrite(stay.plus(CAFFEINES_TOLERANCE.multipliedBy(2)))
+                .expireAfterWrite(stay.plus(remembered).plus(CAFFEINES_TOLERANCE.multipliedBy(2)))
                 .ticker(nanoTime::getAsLong)
                 .executor(Runnable::run)
                 .build();
@@ -40,9 +42,15 @@ final class RecentKeys<K> {
         return end != null && end - nanoTime.getAsLong() > 0 ? end : null;
     }
 
-    /** Leaves the key if it has been added again since it had this end. */
+    /** Tells whether the key is here, or has left lately. */
+    boolean remembers(K key) {
+        Long end = ends.getIfPresent(key);
+        return end != null && end + rememberedNanos - nanoTime.getAsLong() > 0;
+    }
+
+    /** Ends the key's stay now, unless it has been added again since it had this end. */
     void remove(K key, Long end) {
-        ends.asMap().remove(key, end);
+        ends.asMap().replace(key, end, nanoTime.getAsLong());
     }
 
     /** Visits every key. */

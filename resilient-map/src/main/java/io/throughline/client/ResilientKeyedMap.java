@@ -313,7 +313,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     /** Returns null unless the Near Cache has the key and may answer for it. */
     @SuppressWarnings("unchecked") // The caller has named the type of the map's values as V.
     private @Nullable Reading<V> nearCopy(DirectRead read) {
-        if (near == null || fallbacks.overlay().has(map.getName(), read.key())) {
+        if (near == null || !fallbacks.overlay().trustsNearCache(map.getName(), read.key())) {
             return null;
         }
         long begun = System.nanoTime();
