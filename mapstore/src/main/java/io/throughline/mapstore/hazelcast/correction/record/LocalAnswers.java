@@ -19,6 +19,7 @@ public final class LocalAnswers {
 
     private LocalAnswers() {}
 
+    @SuppressWarnings("CollectionUndefinedEquality") // A future is removed by its identity.
     static void expect(NodeEngine engine, CompletableFuture<?> answer) {
         LocalAnswers answers = (LocalAnswers) engine.getHazelcastInstance()
                 .getUserContext()
