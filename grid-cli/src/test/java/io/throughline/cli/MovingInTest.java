@@ -302,6 +302,17 @@ class MovingInTest {
     }
 
     @Test
+    void only_the_counters_of_vertx_need_a_declaration() {
+        source.getMap("__vertx.nodeInfo").set("node", "address");
+        source.getMap("__vertx.map.counter").set("orders", 17L);
+
+        assertThat(move(ExitCode.DONE, "--map __vertx.nodeInfo").out())
+                .contains("'__vertx.nodeInfo' is not copied", "must stay in memory")
+                .doesNotContain("Declare it");
+        assertThat(move(ExitCode.NO, "--map __vertx.map.counter").out()).contains("Declare it");
+    }
+
+    @Test
     void what_is_not_copied_is_named_and_a_map_with_a_store_is_not_loaded() {
         source.getQueue("jobs").add("job");
         source.getMap("__mc.left-left").set("a", "v");

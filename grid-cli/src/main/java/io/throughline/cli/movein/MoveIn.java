@@ -88,6 +88,8 @@ public final class MoveIn {
                         "it has a MapStore at the source, which keeps its entries. To copy those that are in memory,"
                                 + " name it with --map",
                         false));
+            } else if (describesVertxNodes(map) && grid.config().map(map).isEmpty()) {
+                skipped.add(new SkippedMap(map, "it describes Vert.x's running nodes, and must stay in memory", false));
             } else {
                 obstacle(map, rows)
                         .or(() -> grid.whyNotStored(members, map))
@@ -115,6 +117,10 @@ public final class MoveIn {
             signal.forget();
             progress.end();
         }
+    }
+
+    private static boolean describesVertxNodes(String map) {
+        return map.startsWith("__vertx.") && !map.equals("__vertx.map.counter");
     }
 
     private Optional<String> obstacle(String map, GridRows rows) {
