@@ -4,6 +4,9 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** An application whose build has kept only one service file of each name joins a secure grid, as a member and as a resilient client. */
 @ExtendWith(SharedShards.class)
@@ -81,7 +85,8 @@ class FatJarTest {
                                             .getLocalMember()
                                             .getAddress()
                                             .getPort(),
-                            deleteAll);
+                            deleteAll,
+                            hazelcastFirst);
 
             assertThat(database.sum("SELECT count(value) FROM carts.entries")).isZero();
             assertThat(database.sum("SELECT count(value) FROM kv.entries")).isEqualTo(KEYS);
@@ -89,7 +94,8 @@ class FatJarTest {
     }
 
     /** Runs inside a {@link FatJar}, and so shares only the JDK's classes with the test. */
-    public record Application(Path settings, Path authority, String cluster, String address, Runnable afterJoin)
+    public record Application(
+            Path settings, Path authority, String cluster, String address, Runnable afterJoin, boolean hazelcastFirst)
             implements Runnable {
 
         @Override
@@ -134,7 +140,13 @@ class FatJarTest {
                     .setEnabled(false);
             GridTls.login(config, authority, USER, SecureDatabase.passwordOf(USER));
             HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
+            ListAppender<ILoggingEvent> log = new ListAppender<>();
+            log.start();
+            ((Logger) LoggerFactory.getLogger(ResilientGrid.class)).addAppender(log);
             try (ResilientGrid resilient = ResilientGrid.open(client, settings)) {
+                assertThat(log.list)
+                        .filteredOn(line -> line.getFormattedMessage().contains("ServicesResourceTransformer"))
+                        .hasSize(hazelcastFirst ? 0 : 1);
                 ResilientMap<String> kv = resilient.map("kv");
                 await().until(() ->
                         IntStream.range(0, KEYS).allMatch(key -> kv.put("key-" + key, "milk") == ServedBy.CACHE));

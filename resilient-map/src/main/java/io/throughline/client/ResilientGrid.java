@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.access.ClientLogin;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
 
 /**
  * A grid as an application uses it that must not wait for a slow member.
@@ -59,6 +60,15 @@ public final class ResilientGrid implements AutoCloseable {
             throw new GridConfigException(
                     "the Hazelcast instance serializes in little-endian order, so its keys would"
                             + " be written to the wrong shards. Remove byte-order and use-native-byte-order from its configuration.");
+        }
+        if (HazelcastRuntime.lacksOwnSerializers(hazelcast)) {
+            // A static logger would use SLF4J before SharedLibraries has checked it.
+            LoggerFactory.getLogger(ResilientGrid.class)
+                    .warn("Hazelcast's own files in META-INF/services are missing, so this client serializes classes"
+                            + " such as Tuple2 differently from other programs, and cannot read theirs. Merge those files"
+                            + " when you build a fat jar: use ServicesResourceTransformer with maven-shade-plugin, or"
+                            + " mergeServiceFiles() with Gradle's Shadow plugin. If you have stored keys of Jet's classes,"
+                            + " first move their entries to other keys, because merging changes their bytes.");
         }
         HazelcastRuntime.registerEnvelopes(hazelcast);
         return new ResilientGrid(hazelcast, openShards(hazelcast, throughlineYaml, meters), meters);

@@ -6,12 +6,17 @@ import com.hazelcast.internal.serialization.impl.AbstractSerializationService;
 import com.hazelcast.internal.util.Clock;
 import com.hazelcast.internal.util.HashUtil;
 import com.hazelcast.internal.util.ThreadUtil;
+import com.hazelcast.jet.datamodel.Tuple2;
+import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
 import io.throughline.mapstore.attempt.AttemptHook;
 import java.nio.ByteOrder;
 
 /** Internal functions of Hazelcast that have no public counterpart. Stateless. */
 public final class HazelcastRuntime {
+
+    /** Hazelcast's {@code SerializerHookConstants.TUPLE2}. */
+    private static final int TUPLE2_TYPE = -310;
 
     private HazelcastRuntime() {}
 
@@ -41,6 +46,17 @@ public final class HazelcastRuntime {
             AttemptHook hook = new AttemptHook();
             hook.setHazelcastInstance(hazelcast);
             service.register(hook.getSerializationType(), hook.createSerializer());
+        }
+    }
+
+    /** Tells whether a fat jar has lost Hazelcast's service file of serializers. That of {@code Tuple2} cannot be overridden. */
+    public static boolean lacksOwnSerializers(HazelcastInstance hazelcast) {
+        Object pair = Tuple2.tuple2(0, 0);
+        try {
+            return hazelcast instanceof SerializationServiceSupport support
+                    && support.getSerializationService().toData(pair).getType() != TUPLE2_TYPE;
+        } catch (HazelcastSerializationException refusedByGlobalSerializer) {
+            return true;
         }
     }
 
