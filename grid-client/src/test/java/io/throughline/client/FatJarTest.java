@@ -25,6 +25,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.ServiceFiles;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.tls.GridTls;
 import java.io.File;
@@ -105,6 +106,7 @@ class FatJarTest {
                     .hasMessageContainingAll("META-INF/services", "ServicesResourceTransformer");
             HazelcastInstance member = Throughline.open(settings).join(memberConfig());
             try {
+                assertThat(HazelcastRuntime.lacksOwnSerializers(member)).isFalse();
                 afterJoin.run();
                 putAsClient();
             } finally {
