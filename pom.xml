@@ -18,6 +18,7 @@
     <module>grid-admin</module>
     <module>grid-member</module>
     <module>grid-client</module>
+    <module>grid-locks</module>
     <module>clients/spring-boot</module>
     <module>clients/python</module>
     <module>local-postgres</module>
@@ -104,6 +105,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>grid-locks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>

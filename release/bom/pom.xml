@@ -15,6 +15,7 @@
       <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>grid-locks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version></dependency>

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 
-/** Uses a grid, and then its own database with its own libraries. The arguments are member or client, and the grid's config folder. */
+/** Uses a grid, and then its own database with its own libraries. The arguments are member, client or locks, and a config folder. */
 public final class Shop {
 
     private Shop() {}
@@ -31,7 +31,7 @@ public final class Shop {
         if (arguments[0].equals("member")) {
             asMember(config, meters);
         } else {
-            asClient(config, meters);
+            asClient(config, meters, arguments[0].equals("locks"));
         }
         if (meters.getMeters().stream()
                 .anyMatch(meter -> meter.getId().getName().startsWith("throughline."))) {
@@ -53,11 +53,14 @@ public final class Shop {
         }
     }
 
-    private static void asClient(Path config, MeterRegistry meters) throws Exception {
+    private static void asClient(Path config, MeterRegistry meters, boolean locks) throws Exception {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(new YamlClientConfigBuilder(
                         config.resolve("hazelcast-client.yaml").toFile())
                 .build());
         try (ResilientGrid grid = ResilientGrid.open(client, config.resolve("throughline.yaml"), meters)) {
+            if (locks) {
+                client.getCPSubsystem().getLock("shop").lockAndGetFence();
+            }
             grid.map("kv").put("client", "cached");
             grid.map("kv").putAllDirect(Map.of("client", "stored"));
             System.out.println(

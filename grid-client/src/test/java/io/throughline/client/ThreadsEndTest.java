@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
@@ -68,7 +69,10 @@ class ThreadsEndTest {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (SecureDatabase secure = new SecureDatabase(database);
                 EmbeddedGrid grid = EmbeddedGrid.start(
-                        database, 1, yaml -> yaml + MAPS + secure.yaml("mode: require") + TestClient.PATIENT)) {
+                        database,
+                        1,
+                        yaml -> yaml + MAPS + "  " + LocksMap.DECLARATION + "\n" + secure.yaml("mode: require")
+                                + TestClient.PATIENT)) {
             HazelcastInstance member = grid.member(0);
             useFeatures(member);
             NodeEngine engine = MemberInternals.of(member).engine();
@@ -99,6 +103,7 @@ class ThreadsEndTest {
         }
         assertThat(member.getMap("carts").values()).containsExactly("value");
         member.getMap("codes").set("key", "value", 1, TimeUnit.SECONDS);
+        member.getCPSubsystem().getLock("held").lockAndGetFence();
     }
 
     private static List<String> threadsSince(Set<Thread> before) {

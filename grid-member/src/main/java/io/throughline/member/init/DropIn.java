@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.MapPattern;
 import io.throughline.member.config.YamlText;
 import java.util.List;
@@ -28,7 +29,9 @@ public final class DropIn {
               # notes: {value-format: text}
               # Vert.x keeps its counters in this map. Its other maps list live nodes and locks, and must stay in memory.
               __vertx.map.counter: {key-format: any, value-format: any, schema: vertx_counters}
-            """;
+              # This map stores the locks and counters of getCPSubsystem().
+              %s
+            """.formatted(LocksMap.DECLARATION);
 
     private DropIn() {}
 

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.LocksMap;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -28,7 +29,7 @@ public final class MapMeters implements MeterBinder {
         // Opened once, so that clients and Management Center list the declared maps before their first use. A plain map
         // is not, because that would fix its settings before its application has added them.
         statistics.config().maps().stream()
-                .filter(map -> !map.isPlain())
+                .filter(map -> !map.isPlain() && !map.name().equals(LocksMap.NAME))
                 .forEach(map -> statistics.member().getMap(map.name()));
         for (GridMapConfig map : statistics.config().tables()) {
             new OneMap(registry, new MapSnapshot(() -> statistics.of(map)), Tags.of("map", map.name())).register();

@@ -9,11 +9,11 @@ import io.throughline.tls.pem.TlsFiles;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts each connection of a client. Hazelcast finds this class through {@link TlsLoader}. Thread-safe. */
-public final class TlsExtension extends DefaultClientExtension {
+/** Encrypts each connection of a client. Hazelcast finds this class through {@link TlsLoader}, unless grid-locks extends it. Thread-safe. */
+public class TlsExtension extends DefaultClientExtension {
 
     @Override
-    public ChannelInitializer createChannelInitializer(@Nullable SSLConfig enterprise, SocketOptions options) {
+    public final ChannelInitializer createChannelInitializer(@Nullable SSLConfig enterprise, SocketOptions options) {
         ChannelInitializer plain = super.createChannelInitializer(enterprise, options);
         // A client's threads have its loader as their context, so a plain client that one of them starts finds this
         // class too.

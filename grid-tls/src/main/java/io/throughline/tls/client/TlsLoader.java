@@ -30,9 +30,13 @@ public final class TlsLoader extends ClassLoader {
 
     private final TlsFiles files;
 
+    /** Whether the application has a subclass of the extension, which this loader must not displace. */
+    private final boolean extended;
+
     private TlsLoader(ClassLoader parent, TlsFiles files) {
         super(parent);
         this.files = files;
+        this.extended = extensionsOf(parent).stream().anyMatch(type -> type.getSuperclass() == TlsExtension.class);
     }
 
     public static void putInto(ClientConfig config, TlsFiles files) {
@@ -50,14 +54,9 @@ public final class TlsLoader extends ClassLoader {
         if (!(ofClient instanceof TlsLoader loader)) {
             throw refusal("the class loader of its ClientConfig was replaced. Call GridTls after setClassLoader");
         }
-        Set<Class<?>> extensions = new HashSet<>();
-        try {
-            ServiceLoader.classIterator(ClientExtension.class, SERVICE, loader).forEachRemaining(extensions::add);
-        } catch (Exception e) {
-            throw refusal("its extensions cannot be listed: " + e);
-        }
+        Set<Class<?>> extensions = extensionsOf(loader);
         extensions.remove(DefaultClientExtension.class);
-        if (!extensions.remove(TlsExtension.class)) {
+        if (!extensions.removeIf(TlsExtension.class::isAssignableFrom)) {
             throw refusal(
                     "Hazelcast does not find its extension. Package grid-tls with its resources, and do not relocate it");
         }
@@ -67,6 +66,16 @@ public final class TlsLoader extends ClassLoader {
                     + ". Use the client of Hazelcast's community edition without other extensions");
         }
         return loader;
+    }
+
+    private static Set<Class<?>> extensionsOf(ClassLoader loader) {
+        Set<Class<?>> extensions = new HashSet<>();
+        try {
+            ServiceLoader.classIterator(ClientExtension.class, SERVICE, loader).forEachRemaining(extensions::add);
+        } catch (Exception e) {
+            throw refusal("its extensions cannot be listed: " + e);
+        }
+        return extensions;
     }
 
     private static InvalidConfigurationException refusal(String cause) {
@@ -86,6 +95,6 @@ public final class TlsLoader extends ClassLoader {
     @Override
     protected Enumeration<URL> findResources(String name) {
         URL file = name.equals("META-INF/services/" + SERVICE) ? TlsLoader.class.getResource("extension.txt") : null;
-        return Collections.enumeration(file == null ? List.of() : List.of(file));
+        return Collections.enumeration(file == null || extended ? List.of() : List.of(file));
     }
 }

@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
@@ -21,6 +22,7 @@ import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.ChannelInitializerFunction;
 import com.hazelcast.internal.server.tcp.PacketDecoder;
+import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
@@ -30,6 +32,7 @@ import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
@@ -107,6 +110,7 @@ public final class PatchedNode extends DefaultNodeContext {
         private final @Nullable Transport transport;
         private final JoinAttempts joinAttempts;
         private final boolean announcesMigrations;
+        private final StoredSubsystem locks;
         private volatile boolean coalescing;
 
         Network(Node node, PatchStates states, @Nullable Transport transport) {
@@ -118,6 +122,7 @@ public final class PatchedNode extends DefaultNodeContext {
             this.coalescer = new WriteCoalescer(node);
             this.backups = new HeldBackups(node);
             this.lease = new MemberLease(node);
+            this.locks = new StoredSubsystem(node.hazelcastInstance);
             states.install(HeldBackups::link, Patch.MIGRATION_BACKUPS);
             this.announcesMigrations = states.install(PromptMigrations::link, Patch.PROMPT_MIGRATIONS);
         }
@@ -127,6 +132,19 @@ public final class PatchedNode extends DefaultNodeContext {
             return states.install(MapHooks::linkDataStore, Patch.SERIALIZED_ENTRIES)
                     ? new DurableSchemas(node)
                     : super.createSchemaService();
+        }
+
+        @Override
+        public CPSubsystem createCPSubsystem(NodeEngine engine) {
+            return locks.inPlaceOf(super.createCPSubsystem(engine));
+        }
+
+        @Override
+        public void beforeShutdown(boolean terminate) {
+            super.beforeShutdown(terminate);
+            if (!terminate) {
+                locks.close();
+            }
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast;
 
 import com.hazelcast.internal.nio.ConnectionType;
 import com.hazelcast.internal.server.ServerConnection;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.hazelcast.hook.ObjectLists;
 import java.util.Set;
 
@@ -28,6 +29,9 @@ final class UnlistedObjects implements ObjectLists.Filter {
 
     @Override
     public boolean shows(ServerConnection client, String service, String name) {
+        if (name.equals(LocksMap.NAME)) {
+            return false;
+        }
         return ConnectionType.NODEJS_CLIENT.equals(client.getConnectionType())
                 ? OF_NODE_JS.contains(service)
                 : !(OUR_SERVICES.contains(service) && name.startsWith(OUR_PREFIX));

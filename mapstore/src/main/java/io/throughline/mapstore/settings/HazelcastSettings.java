@@ -11,6 +11,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UndeclaredMaps;
+import io.throughline.mapstore.hazelcast.locks.LockSettings;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class HazelcastSettings {
         }
         setUnlessSet(hazelcast, ClusterProperty.PARTITION_COUNT.getName(), grid.partitions());
         LeaseSettings.complete(hazelcast, grid);
+        LockSettings.publish(hazelcast, grid);
         SerializationFilters.complete(hazelcast, grid.allowedPackages());
     }
 

@@ -5,6 +5,7 @@ import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.UserTables;
@@ -92,6 +93,11 @@ public final class DirectGrid implements AutoCloseable {
      * @throws io.throughline.mapstore.StartRefusedException if that table cannot be looked up or used
      */
     public DirectMap map(String name, Class<?> keyClass) {
+        if (name.equals(LocksMap.NAME)) {
+            throw new GridConfigException(
+                    "map '" + name + "' holds locks and counters, which a direct write would corrupt."
+                            + " Use getCPSubsystem() instead.");
+        }
         GridMapConfig declared = config.map(name).orElseThrow(() -> new GridConfigException(missing(name)));
         GridMapConfig map =
                 declared.hasUserTable() ? userTables.computeIfAbsent(name, absent -> lookUp(declared)) : declared;

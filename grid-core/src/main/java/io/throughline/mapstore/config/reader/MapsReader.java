@@ -4,6 +4,7 @@ import io.throughline.mapstore.config.EntryTtl;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.MapDeclaration;
 import io.throughline.mapstore.config.MapPattern;
 import io.throughline.mapstore.config.MapPatterns;
@@ -152,7 +153,11 @@ final class MapsReader {
                 outside,
                 keepFor,
                 own);
-        if (map.isPlain()) {
+        if (name.equals(LocksMap.NAME) && !LocksMap.fits(map)) {
+            root.problem(
+                    Keys.MAPS,
+                    "declares the map of locks and counters with other settings; expected: " + LocksMap.DECLARATION);
+        } else if (map.isPlain()) {
             refuseWhatIsNotPlain(section, map);
         } else if (map.keepsEntries()) {
             refuseWhatCannotBeKept(section, map);
