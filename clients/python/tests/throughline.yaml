@@ -15,6 +15,7 @@ maps:
   customers: {key-format: any, value-format: any}
   codes: {value-format: text, entry-ttl: row}
   plain_rows: {value-format: text, semantics: plain}
+  __throughline.locks: {key-format: any, value-format: text, semantics: cache, entry-ttl: row, whole-map-calls: refuse}
   "scanned-*": {value-format: text, whole-map-calls: stored}
   "results-*": {key-format: any, value-format: any, semantics: plain, schema: results}
   "orders-*": {key-format: long, value-format: text}

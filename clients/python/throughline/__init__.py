@@ -6,9 +6,12 @@
 """
 
 from throughline.aio import AsyncResilientMap
+from throughline.atomic_long import AtomicLong
 from throughline.composite_keys import composite_key
 from throughline.errors import RefusedError, SettingsError, ThroughlineError, UnknownOutcomeError
+from throughline.fenced_lock import FencedLock
 from throughline.grid import SERIALIZERS, ResilientGrid, connect
+from throughline.locks import LocksAndCounters
 from throughline.near_cache import near_cache_options
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.resilient_map import ResilientMap
@@ -16,7 +19,10 @@ from throughline.resilient_map import ResilientMap
 __all__ = [
     "SERIALIZERS",
     "AsyncResilientMap",
+    "AtomicLong",
     "Decision",
+    "FencedLock",
+    "LocksAndCounters",
     "Outcome",
     "Reading",
     "RefusedError",

@@ -88,6 +88,11 @@ class MemberAnswer:
         return RefusedError(self.code, self.story)
 
 
+def says_refused(error: Exception) -> bool:
+    found = _CODED.search(str(error))
+    return found is not None and found.group(1) == "REFUSED"
+
+
 def _kind(outcome: str, code: str) -> Kind:
     """Later releases may have codes that this one doesn't know: the shard knows best."""
     if code in _OF_CODES:

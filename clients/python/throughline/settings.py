@@ -11,7 +11,7 @@ from typing import Dict, List, Optional, Tuple, Union
 
 import yaml
 
-from throughline import map_patterns
+from throughline import lock_format, map_patterns
 from throughline.declared_keys import KEYS, PLAIN_MAX_VALUE_BYTES, WITH_TABLE
 from throughline.errors import SettingsError
 from throughline.login import Login
@@ -126,6 +126,8 @@ class Settings:
 
     def map(self, name: str) -> MapSettings:
         """Returns the settings of a map that is declared by its name or by a pattern. Raises SettingsError for any other."""
+        if name == lock_format.MAP:
+            raise SettingsError(f"the map {name} is reserved for locks and counters; use throughline.LocksAndCounters(grid.hazelcast)")
         if name in self.maps and not self.maps[name].shares_table:
             return self.maps[name]
         pattern = self.patterns.winner(name)
@@ -337,6 +339,8 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
     if not maps:
         section.problem("", "names no map")
     _refuse_shared_schemas(section, maps)
+    # Only members use its table, so a client neither checks it nor needs rights on it.
+    maps.pop(lock_format.MAP, None)
     return maps
 
 
