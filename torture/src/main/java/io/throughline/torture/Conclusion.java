@@ -3,6 +3,7 @@ package io.throughline.torture;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.json.Json;
+import io.throughline.torture.check.CounterAndLockHistory;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.history.Observations;
 import io.throughline.torture.page.JsonForm;
@@ -57,6 +58,9 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
         remarks.add(evidence.combined() + " writes were combined with the store of another operation.");
         remarks.add(evidence.sharedCommits() + " direct writes of Java clients shared the commit of another.");
+        CounterAndLockHistory checked = new CounterAndLockHistory(evidence.counterAndLock());
+        remarks.add(checked.increments() + " increments of a counter and " + checked.holds()
+                + " holds of a fenced lock were checked.");
         if (evidence.moves() != null) {
             remarks.add(evidence.moves().sentences());
         }
@@ -87,10 +91,13 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
 
     ObjectNode json() {
         ObjectNode json = JsonForm.of(result);
+        CounterAndLockHistory checked = new CounterAndLockHistory(evidence.counterAndLock());
         json.put("operations", evidence.operations().size())
                 .put("direct", evidence.direct().cardinality())
                 .put("combined", evidence.combined())
                 .put("sharedCommits", evidence.sharedCommits())
+                .put("increments", checked.increments())
+                .put("holds", checked.holds())
                 .put("events", evidence.observations().events().size())
                 .put("queryCaches", evidence.observations().caches().size())
                 .put("nodesRead", evidence.rows().nodes().size())

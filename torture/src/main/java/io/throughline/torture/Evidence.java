@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param feed the members' counters in a run with {@code --keep-for}; all zero in other runs
  * @param combined how many writes were covered by the store of another operation, without those on the embedded member
  * @param sharedCommits how many direct writes of the resilient Java clients were stored by the commit of another
+ * @param counterAndLock the calls on the {@code IAtomicLong} and the {@code FencedLock}, whose ids also begin at 0
  * @param moves null in a run without {@code --moves}
  */
 record Evidence(
@@ -52,6 +53,7 @@ record Evidence(
         Observations observations,
         Whereabouts whereabouts,
         List<Failure> resilientFailures,
+        List<Operation> counterAndLock,
         @Nullable MoveCounts moves) {
 
     /** Why not everything can be checked; empty where it can. */

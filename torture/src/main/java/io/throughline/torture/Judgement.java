@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import io.throughline.torture.check.CheckResult;
 import io.throughline.torture.check.Circumstances;
+import io.throughline.torture.check.CounterAndLockHistory;
 import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.grid.FinalRows;
@@ -54,11 +55,14 @@ final class Judgement {
                 .cutOff(troubles::cutOff);
         InterceptorGap gap =
                 InterceptorGap.of(evidence.operations(), during(evidence.unrest(), Set.of(FaultName.RESTART_ALL)));
+        boolean endedWell =
+                evidence.ailments().isEmpty() && evidence.unanswered().isEmpty();
         return new HistoryChecker(circumstances)
                 .check(
                         evidence.operations().stream().map(gap::excuse).toList(),
                         key -> gap.excuse(key, stored(evidence.rows(), key)))
                 .with(BackgroundWork.findings(evidence, circumstances, troubles))
+                .with(new CounterAndLockHistory(evidence.counterAndLock()).findings(endedWell))
                 .with(NeedlessFailures.in(evidence.resilientFailures(), troubles));
     }
 

@@ -10,11 +10,13 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.member.pages.GridLogin;
 import io.throughline.torture.clients.AdministeredCalls;
 import io.throughline.torture.clients.CallsByMap;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.CounterAndLockCalls;
 import io.throughline.torture.clients.GridCalls;
 import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.InvalidationLoss;
@@ -125,19 +127,28 @@ final class Roster {
     private Seat plain(ClientKind kind, ClientConfig config, boolean nearCache) {
         HazelcastInstance client = connect(config, nearCache);
         if (!grid.isSecure()) {
-            return Seat.of(new LocalClient(numberOf(client, nearCache), kind, calls(client), clock, client::shutdown));
+            return seat(client, nearCache, kind, calls(client), () -> {});
         }
         HazelcastInstance administrator =
                 connect(GridLogin.of(grid.local().directory().config()).applyTo(config()), false);
-        return Seat.of(new LocalClient(
-                numberOf(client, nearCache),
+        return seat(
+                client,
+                nearCache,
                 kind,
                 new AdministeredCalls(calls(client), calls(administrator)),
-                clock,
-                () -> {
-                    client.shutdown();
-                    administrator.shutdown();
-                }));
+                administrator::shutdown);
+    }
+
+    /** @param closeMaps closes what the maps need beside the client */
+    private Seat seat(
+            HazelcastInstance client, boolean nearCache, ClientKind kind, GridCalls maps, Runnable closeMaps) {
+        StoredSubsystem subsystem = new StoredSubsystem(client);
+        GridCalls calls = new CounterAndLockCalls(maps, subsystem::getAtomicLong, subsystem::getLock);
+        return Seat.of(new LocalClient(numberOf(client, nearCache), kind, calls, clock, () -> {
+            subsystem.close();
+            closeMaps.run();
+            client.shutdown();
+        }));
     }
 
     private GridCalls calls(HazelcastInstance client) {
@@ -148,15 +159,12 @@ final class Roster {
         HazelcastInstance client = connect(config(TortureUser.RESILIENT), nearCache);
         ResilientGrid resilient =
                 ResilientGrid.open(client, grid.clientLinks().throughlineYaml(), sharedCommits.newRegistry());
-        return Seat.of(new LocalClient(
-                numberOf(client, nearCache),
+        return seat(
+                client,
+                nearCache,
                 ClientKind.RESILIENT,
                 CallsByMap.of(children.values(), (name, values) -> new ResilientCalls(map(resilient, name), values)),
-                clock,
-                () -> {
-                    resilient.close();
-                    client.shutdown();
-                }));
+                resilient::close);
     }
 
     @SuppressWarnings("unchecked") // the map checks the class of each key

@@ -8,7 +8,6 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -34,11 +33,14 @@ record RunFolder(Path path) {
     }
 
     /** @param keys by their names in the operations */
-    void keep(List<Operation> operations, Map<String, String> keys) {
+    void keep(Evidence evidence, Map<String, String> keys) {
         try (BufferedWriter file = Files.newBufferedWriter(path.resolve("operations.txt"))) {
-            for (Operation operation : operations) {
+            for (Operation operation : evidence.operations()) {
                 file.write(operation + "\n");
             }
+            Files.write(
+                    path.resolve("counter-and-lock.txt"),
+                    evidence.counterAndLock().stream().map(Operation::toString).toList());
             Files.write(
                     path.resolve("keys.txt"),
                     keys.entrySet().stream()

@@ -96,7 +96,7 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
             }
             exitCode = conclusion.exitCode();
             if (exitCode != ExitCode.DONE) {
-                plan.folder().keep(evidence.operations(), keys.all());
+                plan.folder().keep(evidence, keys.all());
             }
             print(conclusion);
             return exitCode;

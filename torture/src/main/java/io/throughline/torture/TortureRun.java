@@ -66,6 +66,7 @@ final class TortureRun {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Crew crew = new Crew(ANSWERED_WITHIN);
     private final Scripts scripts = new Scripts(recorder, ended);
+    private final CounterAndLock counterAndLock = new CounterAndLock(ended);
 
     /**
      * @param say told what happens, a line each
@@ -111,6 +112,7 @@ final class TortureRun {
                 observer.start(scripts);
             }
             crew.start();
+            counterAndLock.start();
             plan.keys().stream()
                     .filter(Workload::isScripted)
                     .forEach(kind -> kind.play(scripts, new Random(plan.seed())));
@@ -134,6 +136,7 @@ final class TortureRun {
             unrecovered.addAll(moves.finish());
             ended.countDown();
             List<String> unanswered = new ArrayList<>(scripts.end(ANSWERED_WITHIN));
+            unanswered.addAll(counterAndLock.end(ailments.isEmpty(), ANSWERED_WITHIN));
             unanswered.addAll(endClients());
             say.accept("Reading the rows of every node …");
             FinalRows rows = FinalRows.read(
@@ -142,6 +145,10 @@ final class TortureRun {
             List<Fault> faults = nemesis.map(Nemesis::events).orElse(List.of());
             List<Nemesis.Unrest> unrest = nemesis.map(Nemesis::unrest).orElse(List.of());
             Whereabouts whereabouts = cluster.whereabouts(recorder.operations(), keys);
+            List<String> errors = new ArrayList<>(recorder.firstErrors());
+            errors.addAll(counterAndLock.recorder().firstErrors());
+            List<String> denials = new ArrayList<>(recorder.denials(metrics.denied()));
+            denials.addAll(counterAndLock.recorder().denials(0));
             return new Evidence(
                     recorder.operations(),
                     recorder.direct(),
@@ -155,16 +162,15 @@ final class TortureRun {
                             .toList(),
                     unanswered,
                     unrecovered,
-                    nemesis.isPresent()
-                            ? Harm.needlessLosses(Harm.of(faults, unrest), whereabouts.losses())
-                            : recorder.firstErrors(),
-                    recorder.denials(metrics.denied()),
+                    nemesis.isPresent() ? Harm.needlessLosses(Harm.of(faults, unrest), whereabouts.losses()) : errors,
+                    denials,
                     plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
                     metrics.combined(),
                     sharedCommits.writes(),
                     observer == null ? Observations.NONE : observer.observations(),
                     whereabouts,
                     recorder.resilientFailures(),
+                    counterAndLock.recorder().operations(),
                     plan.moves() ? moves.counts() : null);
         } finally {
             endClients();
@@ -201,7 +207,11 @@ final class TortureRun {
         for (int index = 0; index < plan.clients().size(); index++) {
             ClientKind kind = plan.clients().get(index);
             say.accept("Opening a client: " + kind.name().toLowerCase(Locale.ROOT) + " …");
-            Seat seat = new KeyedSeat(roster.open(kind, plan.hasNearCache(index)), keys);
+            Seat opened = roster.open(kind, plan.hasNearCache(index));
+            if (kind != ClientKind.SQL && kind != ClientKind.STRATEGY) {
+                counterAndLock.add(opened);
+            }
+            Seat seat = new KeyedSeat(opened, keys);
             List<Worker> workers = new ArrayList<>();
             List<Worker.Job> jobs = new ArrayList<>();
             for (int thread = 0; thread < Worker.THREADS; thread++) {

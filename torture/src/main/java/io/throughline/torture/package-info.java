@@ -16,6 +16,7 @@
  *   <li>The map {@code timed} gets no whole-map calls that write, no {@code setTtl}, no entry processor and no listener.
  *   <li>The map {@code orders} gets no Compact records and no whole-map reads from the rows. The pattern has only one map.
  *   <li>The backups of the hot keys are not read, and nobody listens to their events.
+ *   <li>The rows of the counter and the fenced lock are not read. Each client uses either from one thread, and no fault aims at a holder.
  *   <li>No client recovers an XA transaction that another has left prepared.
  *   <li>The SQL client changes one row at a time, and never truncates a table.
  *   <li>With {@code --keep-for}, the embedded member's sampler is not read.

@@ -69,6 +69,7 @@ final class ConclusionTest {
                 Observations.NONE,
                 new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
                 List.of(),
+                List.of(),
                 moves);
         return new Conclusion(
                 TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence, false)),

@@ -272,6 +272,7 @@ final class ExcusesTest {
                         .filter(each -> each.kind().isResilientMap() && each.outcome() != AnswerKind.OK)
                         .map(each -> new Failure(List.of(each), "an error"))
                         .toList(),
+                List.of(),
                 null);
     }
 

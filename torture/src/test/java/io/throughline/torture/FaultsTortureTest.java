@@ -54,6 +54,8 @@ final class FaultsTortureTest {
                 .allSatisfy(client -> assertThat(client.path("ok").intValue()).isGreaterThan(100));
         assertThat(report.path("combined").longValue()).isPositive();
         assertThat(report.path("sharedCommits").longValue()).isPositive();
+        assertThat(report.path("increments").intValue()).isGreaterThan(10);
+        assertThat(report.path("holds").intValue()).isGreaterThan(3);
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);
     }
 

@@ -66,6 +66,7 @@ final class JudgementTest {
                         Observations.NONE,
                         new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
                         List.of(),
+                        List.of(),
                         null),
                 keepFor);
     }

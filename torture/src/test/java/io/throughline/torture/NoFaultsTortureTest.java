@@ -25,6 +25,8 @@ final class NoFaultsTortureTest {
         assertThat(report.path("valueFormat").asText()).isEqualTo("any");
         assertThat(report.path("faults")).isEmpty();
         assertThat(report.path("operations").intValue()).isGreaterThan(200);
+        assertThat(report.path("increments").intValue()).isGreaterThan(1);
+        assertThat(report.path("holds").intValue()).isGreaterThan(1);
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);
     }
 }

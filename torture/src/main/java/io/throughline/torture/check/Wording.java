@@ -54,6 +54,12 @@ public final class Wording {
         if (action instanceof Action.Count) {
             return "count";
         }
+        if (action instanceof Action.TryLock) {
+            return "tryLock";
+        }
+        if (action instanceof Action.Unlock) {
+            return "unlock";
+        }
         if (action instanceof Action.Keep) {
             return "no change";
         }
@@ -79,6 +85,9 @@ public final class Wording {
         }
         if (operation.action() instanceof Action.ReplaceIfSame replace) {
             return replace.replaced() ? " → done" : " → it was another";
+        }
+        if (operation.action() instanceof Action.TryLock tried) {
+            return operation.tookLock() ? " → fence " + tried.fence() : " → not free";
         }
         if (operation.action() instanceof Action.Count count) {
             return " → " + count.entries();

@@ -2,10 +2,12 @@ package io.throughline.torture.clients;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.partition.PartitionService;
 import io.throughline.mapstore.Throughline;
 import io.throughline.torture.format.ValueTexts;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Request;
 import java.io.BufferedReader;
@@ -51,9 +53,11 @@ public final class EmbeddedClient {
         if (Boolean.parseBoolean(arguments[5])) {
             awaitPartitions(member.getPartitionService());
         }
-        TimedCalls calls = new TimedCalls(
-                CallsByMap.of(ValueTexts.valueOf(arguments[3]), (map, values) -> new MapCalls(member, map, values)),
-                clock);
+        GridCalls maps =
+                CallsByMap.of(ValueTexts.valueOf(arguments[3]), (map, values) -> new MapCalls(member, map, values));
+        CPSubsystem subsystem = member.getCPSubsystem();
+        TimedCalls calls =
+                new TimedCalls(new CounterAndLockCalls(maps, subsystem::getAtomicLong, subsystem::getLock), clock);
         serve(member, calls, answers);
         if (!member.getLifecycleService().isRunning()) {
             System.exit(FENCED);
@@ -87,11 +91,14 @@ public final class EmbeddedClient {
     private static void serve(HazelcastInstance member, TimedCalls calls, PrintStream answers)
             throws IOException, InterruptedException {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        // A lock belongs to the thread that took it.
+        ExecutorService holder = Executors.newSingleThreadExecutor();
         answers.println("{\"ready\": true}");
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = requests.readLine(); line != null; line = requests.readLine()) {
             List<Wire.Question> questions = Wire.questions(line);
-            threads.execute(() -> {
+            ExecutorService executor = questions.get(0).request().call() == Call.FENCED_LOCK ? holder : threads;
+            executor.execute(() -> {
                 List<Request> asked =
                         questions.stream().map(Wire.Question::request).toList();
                 List<Answer> done = asked.size() == 1 ? List.of(calls.perform(asked.get(0))) : calls.pipeline(asked);
@@ -104,6 +111,7 @@ public final class EmbeddedClient {
                 }
             });
         }
+        holder.shutdown();
         threads.shutdown();
         threads.awaitTermination(1, TimeUnit.MINUTES);
     }

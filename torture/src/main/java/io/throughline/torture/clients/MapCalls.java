@@ -68,6 +68,7 @@ public final class MapCalls implements GridCalls {
         Object key = KeyTexts.key(name);
         Action action = request.action();
         return switch (request.call()) {
+            case ATOMIC_LONG, FENCED_LOCK -> throw new IllegalArgumentException(request.call() + " is not a map call");
             case SINGLE -> Map.of(name, single(key, action));
             case PIPELINED -> send(request).get().actions();
             case GET_ALL -> getAll(request);

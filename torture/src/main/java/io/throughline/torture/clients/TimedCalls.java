@@ -48,7 +48,9 @@ record TimedCalls(GridCalls calls, RunClock clock) {
                     done.servedByMembers());
         } catch (RuntimeException e) {
             long completed = clock.now();
-            Optional<CodedMessage> coded = CodedMessage.of(e);
+            Optional<CodedMessage> coded = request.call().usesCpSubsystem() && !CounterAndLockCalls.isRefusal(e)
+                    ? Optional.empty()
+                    : CodedMessage.of(e);
             boolean refused = XaTransaction.isRollback(e)
                     || coded.filter(CodedMessage::refused).isPresent();
             return new Answer(

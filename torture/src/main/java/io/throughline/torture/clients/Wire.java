@@ -117,6 +117,10 @@ final class Wire {
             node.put("do", "increment").put("result", increment.result());
         } else if (action instanceof Action.Count count) {
             node.put("do", "count").put("entries", count.entries());
+        } else if (action instanceof Action.TryLock tried) {
+            node.put("do", "tryLock").put("fence", tried.fence());
+        } else if (action instanceof Action.Unlock) {
+            node.put("do", "unlock");
         } else if (action instanceof Action.Unreported unreported) {
             write(unreported.asked(), node.put("do", "unreported").putObject("asked"));
         } else {
@@ -145,6 +149,8 @@ final class Wire {
             case "increment" -> new Action.Increment(node.path("result").asLong());
             case "unreported" -> new Action.Unreported(action(node.path("asked")));
             case "count" -> new Action.Count(node.path("entries").asInt());
+            case "tryLock" -> new Action.TryLock(node.path("fence").asLong());
+            case "unlock" -> new Action.Unlock();
             case "keep" -> new Action.Keep();
             default -> throw new IllegalArgumentException("'" + deed + "' can't be done");
         };

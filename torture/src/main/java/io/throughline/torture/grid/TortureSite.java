@@ -5,6 +5,7 @@ import io.throughline.cli.local.MemberSite;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.torture.workload.KeyGroups;
 import java.io.IOException;
@@ -37,8 +38,12 @@ final class TortureSite implements MemberSite, AutoCloseable {
               hot_plain: {%1$s, semantics: plain}
               destroyed: {%1$s%5$s}
               "cart*": {%1$s, schema: carts%5$s}
+              %6$s
             read: {from: %2$s}
             """;
+
+    /** The longer faults outlast such a session, and a dead holder's lock does not delay the end of a run for long. */
+    private static final String SHORT_SESSIONS = "  cp-subsystem:\n    session-time-to-live-seconds: 10\n";
 
     private static final String CALLING_PORTS = "throughline.torture.calling-ports";
 
@@ -69,7 +74,8 @@ final class TortureSite implements MemberSite, AutoCloseable {
                                 needs.readFrom().name().toLowerCase(Locale.ROOT),
                                 OrdersTable.NAME,
                                 OrdersTable.SHARD,
-                                needs.keepFor() ? ", outside-writes: seen-at-once, keep-for: 1h" : "")
+                                needs.keepFor() ? ", outside-writes: seen-at-once, keep-for: 1h" : "",
+                                LocksMap.DECLARATION)
                         + "partitions: " + KeyGroups.PARTITIONS + "\n"
                         + (needs.secure() ? "security: {mode: require}\n" : ""));
         if (!needs.network()) {
@@ -89,7 +95,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
     private void writeHazelcastYaml(List<String> addresses, String networkSettings) {
         String yaml = HazelcastYaml.forMembers(addresses, directory.throughlineYaml())
                 .replaceFirst("(?<=hazelcast.partition.count: )\\d+", Integer.toString(KeyGroups.PARTITIONS))
-                .replace("\n  network:\n", "\n  network:\n" + networkSettings)
+                .replace("\n  network:\n", "\n" + SHORT_SESSIONS + "  network:\n" + networkSettings)
                 .replace(
                         "\n    blobs: *written-through\n",
                         Stream.of("timed", "orders", "masked", "hot", "destroyed", "\"cart*\"")

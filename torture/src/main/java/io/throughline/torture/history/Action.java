@@ -64,6 +64,12 @@ public sealed interface Action extends Serializable {
      */
     record Count(int entries) implements Action {}
 
+    /** @param fence of the {@code FencedLock}, or 0 if another held it; without meaning unless the outcome is OK */
+    record TryLock(long fence) implements Action {}
+
+    /** Releases a {@code FencedLock}. */
+    record Unlock() implements Action {}
+
     /** The call sees memory only, and has returned without saying that it did this to the key. */
     record Unreported(Action asked) implements Action {}
 }

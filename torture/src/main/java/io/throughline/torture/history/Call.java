@@ -41,7 +41,9 @@ public enum Call {
     ENTRY_SET("entrySet"),
     /** {@code entrySet} with a predicate that selects the call's keys. */
     QUERY("query"),
-    ITERATOR("iterator");
+    ITERATOR("iterator"),
+    ATOMIC_LONG("IAtomicLong"),
+    FENCED_LOCK("FencedLock");
 
     private final String text;
 
@@ -64,6 +66,11 @@ public enum Call {
     /** Whether it writes under a lock. */
     public boolean locks() {
         return this == LOCK || this == TRY_LOCK || commits();
+    }
+
+    /** Whether its key names a counter or a fenced lock, so that the request's map has no meaning. */
+    public boolean usesCpSubsystem() {
+        return this == ATOMIC_LONG || this == FENCED_LOCK;
     }
 
     /** Whether it reads the rows of a whole map. */

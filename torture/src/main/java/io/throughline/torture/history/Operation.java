@@ -39,4 +39,9 @@ public record Operation(
             AnswerKind outcome) {
         this(id, client, kind, Call.SINGLE, key, action, invoked, completed, outcome);
     }
+
+    /** Whether it got a {@code FencedLock}. */
+    public boolean tookLock() {
+        return outcome == AnswerKind.OK && action instanceof Action.TryLock tried && tried.fence() != 0;
+    }
 }

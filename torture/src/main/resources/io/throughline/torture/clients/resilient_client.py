@@ -7,6 +7,7 @@ The values of the map "orders" are those of OrderRows.java.
 PASSWORD_FILE is named after its user, or is "-" if the grid is not secure.
 """
 
+import functools
 import json
 import sys
 import threading
@@ -22,6 +23,7 @@ from hazelcast.serialization.api import CompactSerializer
 import throughline
 
 THREADS = 16
+LOCK_WAIT_SECONDS = 1
 NUMBERS_PER_SCHEMA = 50
 SCHEMAS = 64
 
@@ -106,7 +108,9 @@ def text_of(key, value):
 
 
 class Calls:
-    def __init__(self, maps, origin, value_of):
+    def __init__(self, maps, locks_and_counters, origin, value_of):
+        self._counter = functools.cache(locks_and_counters.get_atomic_long)
+        self._lock = functools.cache(locks_and_counters.get_lock)
         self._maps = maps
         self._value_of = value_of
         self._origin = origin
@@ -129,6 +133,10 @@ class Calls:
 
     def _fill_in(self, map_name: str, call: str, actions: dict[str, dict]) -> bool:
         """Makes the call, adds what it found to the actions, and returns whether a shard served any key."""
+        if call in ("ATOMIC_LONG", "FENCED_LOCK"):
+            [(name, action)] = actions.items()
+            self._count_or_lock(name, action)
+            return False
         by_key = {key_of(text): action for text, action in actions.items()}
         if call == "GET_ALL":
             readings = self._maps[map_name].get_all(by_key)
@@ -146,6 +154,17 @@ class Calls:
         [(key, action)] = by_key.items()
         action.update(self._call(map_name, key, action))
         return action.pop("direct")
+
+    def _count_or_lock(self, name, action):
+        deed = action["do"]
+        if deed == "tryLock":
+            action["fence"] = self._lock(name).try_lock(LOCK_WAIT_SECONDS)
+        elif deed == "unlock":
+            self._lock(name).unlock()
+        elif deed == "increment":
+            action["result"] = self._counter(name).increment_and_get()
+        else:
+            action["seen"] = str(self._counter(name).get())
 
     def _call(self, map_name, key, action):
         kv = self._maps[map_name]
@@ -193,7 +212,7 @@ def main():
         **({} if password_file == "-" else login(Path(settings), Path(password_file))),
     )
     maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain", "hot", "hot_plain")}
-    calls = Calls(maps, int(origin), VALUES[values])
+    calls = Calls(maps, throughline.LocksAndCounters(grid.hazelcast), int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 
     def answer(request):
@@ -202,9 +221,11 @@ def main():
             print(line, flush=True)
 
     print('{"ready": true}', flush=True)
-    with ThreadPoolExecutor(THREADS) as threads:
+    # A lock belongs to the thread that took it.
+    with ThreadPoolExecutor(THREADS) as threads, ThreadPoolExecutor(1) as holder:
         for line in sys.stdin:
-            threads.submit(answer, json.loads(line))
+            request = json.loads(line)
+            (holder if request["call"] == "FENCED_LOCK" else threads).submit(answer, request)
     grid.close()
 
 

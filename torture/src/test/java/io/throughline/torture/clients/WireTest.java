@@ -31,6 +31,13 @@ final class WireTest {
     }
 
     @Test
+    void the_calls_of_a_fenced_lock_arrive_as_they_were() {
+        Wire.Question question = new Wire.Question(
+                7, new Request(Call.FENCED_LOCK, Map.of("take", new Action.TryLock(3), "free", new Action.Unlock())));
+        assertThat(Wire.question(Wire.question(question))).isEqualTo(question);
+    }
+
+    @Test
     void what_is_answered_arrives_as_it_was() {
         Wire.Response response =
                 new Wire.Response(9, new Answer(ACTIONS, 5_000_000_000L, 6_000_000_001L, AnswerKind.OK, true, ""));
