@@ -8,7 +8,7 @@ from conftest import Open, fresh_key
 from patience import PATIENCE
 from shards import Shards
 from test_breaker import Clock
-from throughline.admission import Progress
+from throughline.admission import Admission, Progress
 from throughline.loop_lag import LoopLag
 
 
@@ -66,6 +66,27 @@ def test_a_standing_backlog_grows_only_by_the_queue_limit(open_resilient: Open, 
 
     asyncio.run(calls())
     assert set(shards.values("kv", keys)) == set(keys[:-1])
+
+
+def test_after_a_refusal_the_backlog_shrinks_to_the_queue_limit(monkeypatch: pytest.MonkeyPatch):
+    clock = Clock()
+    admission = Admission(30, clock)
+
+    def refuses_at(unfinished: int) -> bool:
+        admission.unfinished = unfinished
+        return admission.refuses()
+
+    async def calls() -> None:
+        assert not refuses_at(100)
+        admission.add(admission.writes, lambda: None)
+        clock.seconds += 1
+        await asyncio.sleep(0.01)
+        assert [refuses_at(unfinished) for unfinished in (129, 130, 129, 30, 29)] == [False, True, True, True, False]
+        admission.begin_all()
+        assert not refuses_at(1000)
+
+    fall_behind(monkeypatch)
+    asyncio.run(calls())
 
 
 def test_a_waiting_put_keeps_its_value_and_its_place(resilient: throughline.ResilientGrid, key: str, monkeypatch: pytest.MonkeyPatch):

@@ -66,9 +66,12 @@ class Admission(threading.local):
         self._waiting: deque[tuple[float, Progress, Callable[[], None]]] = deque()
         self._ticking: asyncio.AbstractEventLoop | None = None
 
-    @property
-    def is_full(self) -> bool:
-        return self.unfinished >= self._limit
+    def refuses(self) -> bool:
+        """A refusal shows that the backlog is no burst. It must then shrink, or it would delay every call until long after the overload."""
+        if self.unfinished < self._limit:
+            return False
+        self._limit = self._room
+        return True
 
     def must_wait(self, progress: Progress) -> bool:
         return bool(self._waiting) or progress.is_behind(self.clock())

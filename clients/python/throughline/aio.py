@@ -60,18 +60,18 @@ class AsyncResilientMap(Generic[V]):
         return await self._call("get", partial(self._operations.get_all_direct, list(keys), aside=True))
 
     async def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
-        if self._admission.is_full:
+        if self._admission.refuses():
             return await self._refuse_each("put", entries)
         return await self._call("put", partial(self._operations.put_each, dict(entries), aside=True))
 
     async def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
-        if self._admission.is_full:
+        if self._admission.refuses():
             return await self._refuse_each("get", keys)
         return await self._call("get", partial(self._operations.get_each, list(keys), aside=True))
 
     async def _call(self, name: str, operation: "Callable[..., Future[T]]", *key_and_values: Any) -> T:
         admission = self._admission
-        if admission.is_full:
+        if admission.refuses():
             # A task that tries again at once must leave the loop time to work the backlog off.
             await asyncio.sleep(0)
             raise self._overloaded(name)
