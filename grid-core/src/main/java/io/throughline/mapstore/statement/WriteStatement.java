@@ -67,7 +67,9 @@ public final class WriteStatement {
             }
             return switch (row.expiry().change()) {
                 case WITH_VALUE ->
-                    row.table().has(Trait.ROW_ENDS) ? List.of(EXPIRE, ofPutOrDelete(row)) : List.of(ofPutOrDelete(row));
+                    row.table().has(Trait.ROW_ENDS) && !row.expectsEntry()
+                            ? List.of(EXPIRE, ofPutOrDelete(row))
+                            : List.of(ofPutOrDelete(row));
                 case UNHEARD -> List.of(ofPutOrDelete(row));
                 case KEPT -> List.of(row.isConditional() ? CONDITIONAL : CHANGE_VALUE);
                 case ALONE -> List.of(CHANGE_END);

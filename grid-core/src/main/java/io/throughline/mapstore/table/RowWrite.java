@@ -47,6 +47,11 @@ public record RowWrite(
         return expected != Fingerprint.ANY;
     }
 
+    /** Such a write cannot overwrite an entry that has expired. */
+    public boolean expectsEntry() {
+        return isConditional() && expected != Fingerprint.ABSENT;
+    }
+
     /** Tells whether a second copy does no harm. A conditional write could meet its expected value again, and apply twice. */
     public boolean mayBeSentTwice() {
         return attempt == null && !isConditional();

@@ -16,6 +16,7 @@ import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
@@ -398,6 +399,11 @@ public final class GridMapStore
             }
         });
         return values;
+    }
+
+    @Override
+    public boolean storesText() {
+        return map().table().config().valueFormat() == ValueFormat.TEXT;
     }
 
     @Override

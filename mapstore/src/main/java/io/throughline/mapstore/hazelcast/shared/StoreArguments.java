@@ -55,6 +55,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         boolean takesSerializedValues();
 
+        /** Tells whether the map has {@code value-format: text}. */
+        boolean storesText();
+
         /** Tells whether rows are read back after a put, because they may differ from its value. */
         boolean readsBack();
 

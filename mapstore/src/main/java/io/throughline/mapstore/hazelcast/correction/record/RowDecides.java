@@ -20,6 +20,7 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
@@ -28,6 +29,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import io.throughline.mapstore.internal.KeyOutcomes;
+import io.throughline.mapstore.table.Fingerprint;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -64,6 +66,9 @@ final class RowDecides implements Route {
     private @Nullable IMapOpStep first;
     private List<Data> changed = List.of();
     private int rounds;
+
+    /** The fingerprint that the row must have in a round without a load. */
+    private long assumed = Fingerprint.ANY;
 
     private RowDecides(State state, Route usual) {
         this.state = state;
@@ -125,7 +130,10 @@ final class RowDecides implements Route {
     public IMapOpStep inPlaceOf(IMapOpStep hazelcasts) {
         if (first == null) {
             first = hazelcasts;
-            return round(allKeys());
+            return firstRound(hazelcasts);
+        }
+        if (assumed != Fingerprint.ANY && hazelcasts == PutOpSteps.LOAD) {
+            return round(allKeys()); // The entry has left memory.
         }
         IMapOpStep step = usual.inPlaceOf(hazelcasts);
         if (step == PutOpSteps.STORE || step == EntryOpSteps.STORE) {
@@ -142,6 +150,19 @@ final class RowDecides implements Route {
             return RoutedStep.step(same -> endRound(), changed.isEmpty() ? UtilSteps.FINAL_STEP : round(changed));
         }
         return rows.inPlaceOf(step);
+    }
+
+    /** A replace that finds its expected text in memory needs no load, because the store compares that text with the row. */
+    private IMapOpStep firstRound(IMapOpStep hazelcasts) {
+        if (state.getOperation() instanceof ReplaceIfSameOperation
+                && arguments.store().storesText()) {
+            Record<?> record = GridRecordStore.of(state).getRecord(state.getKey());
+            if (record != null && arguments.service().toData(record.getValue()).equals(state.getExpect())) {
+                assumed = Fingerprint.of(arguments.value(record.getValue()));
+                return usual.inPlaceOf(hazelcasts);
+            }
+        }
+        return round(allKeys());
     }
 
     private List<Data> allKeys() {
@@ -161,6 +182,7 @@ final class RowDecides implements Route {
     /** An executeOnEntries goes on as an executeOnKeys, with those of its entries that still exist. */
     private IMapOpStep round(List<Data> keys) {
         rounds++;
+        assumed = Fingerprint.ANY;
         boolean ofEntries = state.getPredicate() != null || first == PartitionWideEntryOpSteps.PROCESS;
         return rows.load(
                 keys,
@@ -188,7 +210,11 @@ final class RowDecides implements Route {
     private void store(List<State> puts, List<State> removals) {
         Set<Object> keys = new HashSet<>();
         boolean last = rounds == MOST_ROUNDS || System.nanoTime() - begun > LONGEST_NANOS;
-        ChangesTogether.store(state, puts, removals, new Conditions(rows::fingerprint, last ? null : keys));
+        ChangesTogether.store(
+                state,
+                puts,
+                removals,
+                new Conditions(assumed == Fingerprint.ANY ? rows::fingerprint : key -> assumed, last ? null : keys));
         changed = Stream.concat(puts.stream(), removals.stream())
                 .map(State::getKey)
                 .filter(key -> keys.contains(arguments.key(key)))
