@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.OwnedGrid;
 import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.schema.LostShards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +44,25 @@ public final class ShardChanges {
     public final class Plan {
         private final Function<OwnedGrid, Change> planner;
         private final Change planned;
+        private final LostShards lost;
 
         private Plan(Function<OwnedGrid, Change> planner) {
+            this(false, planner);
+        }
+
+        private Plan(boolean withoutLost, Function<OwnedGrid, Change> planner) {
+            Map.Entry<Change, LostShards> found = onGrid(
+                    false,
+                    withoutLost,
+                    grid -> Map.entry(planner.apply(grid), grid.sessions().lost()));
             this.planner = planner;
-            this.planned = onGrid(false, planner);
+            this.planned = found.getKey();
+            this.lost = found.getValue();
+        }
+
+        /** Returns what the operator should know before agreeing. */
+        public List<String> warnings() {
+            return planned.steps().isEmpty() ? List.of() : ShardRemoval.warnings(lost);
         }
 
         /** Returns sentences. With neither steps nor obstacles, the change has been made already. */
@@ -61,7 +77,8 @@ public final class ShardChanges {
 
         /** Looks for obstacles again, makes the change, and returns notes for the operator. */
         public List<String> apply() {
-            return onGrid(true, grid -> {
+            // If the plan has warned of no lost shard, the change waits for all.
+            return onGrid(true, !lost.names().isEmpty(), grid -> {
                 Change change = planner.apply(grid);
                 if (!change.obstacles().isEmpty()) {
                     throw new StartRefusedException("Nothing was changed.\n" + String.join("\n", change.obstacles()));
@@ -99,7 +116,7 @@ public final class ShardChanges {
 
     /** Returns those obstacles to {@link #add} that can be found before the shard has servers. */
     public List<String> obstaclesToAdd(String name) {
-        return onGrid(false, grid -> NewShard.obstacles(grid, name));
+        return onGrid(false, false, grid -> NewShard.obstacles(grid, name));
     }
 
     /** @param replicator gives the password of the role with which standbys follow, and is asked only if the shard has standbys */
@@ -139,8 +156,9 @@ public final class ShardChanges {
         });
     }
 
+    /** Unlike the other changes, this one needs no answer from shards without partitions. */
     public Plan remove(String name) {
-        return new Plan(grid -> {
+        return new Plan(true, grid -> {
             if (grid.placement().removed().contains(name)) {
                 return unfinished(
                         grid,
@@ -148,15 +166,15 @@ public final class ShardChanges {
                                 .filter(shard ->
                                         !ShardRemoval.members(file, shard).isEmpty()));
             }
-            List<String> steps = List.of(
-                    "Copy the Compact schemas of " + name + " to the other shards.",
-                    "Take " + name + " out of the routes. Its name cannot be used again.",
-                    waitFor(name));
+            String takeOut = "Take " + name + " out of the routes. Its name cannot be used again.";
+            List<String> steps = grid.sessions().lost().names().contains(name)
+                    ? List.of("End any unfinished move from or to " + name + ".", takeOut)
+                    : List.of("Copy the Compact schemas of " + name + " to the other shards.", takeOut, waitFor(name));
             return new Change(steps, ShardRemoval.obstacles(grid, name), () -> {
                 try (Claim claim = claim(grid)) {
                     claim.remove(name);
                 }
-                ShardRemoval.awaitMembers(file, shardOf(grid.config(), name).orElseThrow());
+                shardOf(grid.config(), name).ifPresent(shard -> ShardRemoval.awaitMembers(file, shard));
                 return List.of();
             });
         });
@@ -186,12 +204,16 @@ public final class ShardChanges {
     }
 
     private Claim claim(OwnedGrid grid) {
-        return Claim.take(grid.config(), SchemaMigration.ownerOf(file, null), MoveOptions.DEFAULT);
+        return Claim.take(
+                grid.config(),
+                SchemaMigration.ownerOf(file, null),
+                MoveOptions.DEFAULT,
+                grid.sessions().lost().names());
     }
 
-    private <T> T onGrid(boolean exclusive, Function<OwnedGrid, T> work) {
+    private <T> T onGrid(boolean exclusive, boolean withoutLost, Function<OwnedGrid, T> work) {
         try {
-            return OwnedGrid.with(file, exclusive, work);
+            return OwnedGrid.with(file, exclusive, withoutLost, work);
         } catch (MoveException | StartRefusedException e) {
             throw new StartRefusedException(
                     String.valueOf(e.getMessage())

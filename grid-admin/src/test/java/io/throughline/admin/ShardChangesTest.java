@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.admin.move.Move;
+import io.throughline.admin.move.MoveListener;
 import io.throughline.admin.move.MoveOptions;
 import io.throughline.admin.move.Mover;
 import io.throughline.admin.users.UserRight;
@@ -24,8 +26,12 @@ import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.fixture.OneServerGrid;
 import io.throughline.mapstore.fixture.PgBouncer;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.internal.MoveState;
+import io.throughline.mapstore.migration.OwnedGrid;
+import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.schema.SchemaCheck;
+import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +51,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A grid grows from one server of the system's PostgreSQL to two. Each test has its own database and roles, and its administrator is no superuser. */
 @Tag("slow")
@@ -139,6 +148,95 @@ class ShardChangesTest {
             member.shutdown();
             first.startAgain();
         }
+    }
+
+    @Test
+    void a_lost_shard_stops_no_member_and_gains_partitions_when_it_is_back() throws Exception {
+        GridConfig config = withEmptySecondShard();
+        GridConfig more = file(listed("one", first), KV + ", objects: {value-format: any}");
+        HazelcastInstance member;
+        second.stop();
+        try {
+            member = Throughline.open(more.file(), new SimpleMeterRegistry()).join(OneServerGrid.alone(name));
+        } finally {
+            second.startAgain();
+        }
+        try {
+            IMap<String, String> objects = member.getMap("objects");
+            objects.set("key", "kept");
+            assertThatThrownBy(() -> drain(config, "one")).hasMessageContaining("two lacks");
+            Throughline.migrate(more.file(), null);
+            String history = "UPDATE throughline.flyway_schema_history SET success = ";
+            second.execute(name, history + false);
+            assertThatThrownBy(() -> drain(config, "one")).hasMessageContaining("two has missed a schema migration");
+            second.execute(name, history + true);
+            drain(config, "one");
+
+            objects.evict("key");
+            assertThat(objects.put("key", "new")).isEqualTo("kept");
+            assertThat(second.one(name, "SELECT count(*) FROM objects.entries")).isEqualTo("1");
+        } finally {
+            member.shutdown();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPARING, two, one", "CLEANING, one, two"})
+    void a_shard_that_is_lost_during_a_move_is_removed_only_if_the_other_has_the_rows(
+            MoveState.Phase phase, String empty, String filled) throws Throwable {
+        GridConfig config = withEmptySecondShard();
+        putDirectly(config, "before");
+        Mover mover = new Mover(
+                config,
+                Objects.requireNonNull(config.migration()),
+                MoveOptions.DEFAULT.withListener(new MoveListener() {
+                    @Override
+                    public void progress(Move move, MoveState.Phase now, long rowsDone) {
+                        if (now == phase) {
+                            throw new IllegalStateException("the mover dies");
+                        }
+                    }
+                }));
+        assertThatThrownBy(() -> mover.run(mover.planDrain("one"))).hasMessage("the mover dies");
+        GridConfig withTable = file(
+                listed("one", first) + ", " + listed("two", second),
+                KV + ", mine: {value-format: json, table: mine, shard: " + empty + "}");
+        ShardChanges.Plan unwarned = changes(config).remove(empty);
+
+        withoutDatabase(filled, () -> assertNeeded(config, filled));
+        withoutDatabase(empty, () -> {
+            assertNeeded(withTable, empty);
+            assertThatThrownBy(unwarned::apply).hasMessageContaining("does not exist");
+            putDirectly(config, "after");
+            ShardChanges.Plan plan = changes(config).remove(empty);
+            assertThat(plan.warnings()).singleElement().asString().startsWith(empty + " does not answer");
+            plan.apply();
+        });
+
+        assertThat(SchemaCheck.verify(config).shardMap().shards()).containsExactly(filled);
+        assertThat(serverOf(filled).one(name, "SELECT count(*) FROM kv.entries"))
+                .isEqualTo("2");
+        assertThat(serverOf(filled).one(name, "SELECT count(*) FROM throughline.move"))
+                .isEqualTo("0");
+    }
+
+    @Test
+    void a_removal_outranks_what_the_lost_shard_has_decided_unseen() throws Throwable {
+        GridConfig config = withEmptySecondShard();
+        drain(config, "one");
+        Placement unseen = SchemaCheck.verify(config).placement().with(shard("three", first));
+        try (ShardSessions owner = OwnedGrid.connector(config).open(List.of(shard("one", first)))) {
+            owner.run("one", "deciding", connection -> {
+                RoutesTable.prepare(connection, "one", unseen);
+                RoutesTable.adopt(connection, unseen);
+            });
+        }
+
+        withoutDatabase("one", () -> changes(config).remove("one").apply());
+
+        Placement now = SchemaCheck.verify(config).placement();
+        assertThat(now.version()).isGreaterThan(unseen.version());
+        assertThat(now.shardMap().shards()).containsExactly("two");
     }
 
     @Test
@@ -276,6 +374,38 @@ class ShardChangesTest {
             changes(config).add(two, () -> new Secret(""), false).apply();
 
             assertThat(CurrentShards.of(config).shardNames()).containsExactly("one", "two");
+        }
+    }
+
+    private GridConfig withEmptySecondShard() throws IOException {
+        GridConfig config = create(first);
+        changes(config).enable(false).apply();
+        add(config, "two", second).apply();
+        return CurrentShards.of(config);
+    }
+
+    private HandMadeServer serverOf(String shard) {
+        return shard.equals("one") ? first : second;
+    }
+
+    /** Unlike a stopped server, a missing database is refused without a wait. */
+    private void withoutDatabase(String shard, Executable work) throws Throwable {
+        serverOf(shard).execute("postgres", "ALTER DATABASE " + name + " RENAME TO " + name + "_away");
+        try {
+            work.execute();
+        } finally {
+            serverOf(shard).execute("postgres", "ALTER DATABASE " + name + "_away RENAME TO " + name);
+        }
+    }
+
+    private void assertNeeded(GridConfig config, String shard) {
+        assertThatThrownBy(() -> SchemaCheck.verify(config)).hasMessageContaining(shard + ": role");
+        assertThatThrownBy(() -> changes(config).remove(shard)).hasMessageContaining(shard + ": role");
+    }
+
+    private static void putDirectly(GridConfig config, String key) {
+        try (DirectGrid direct = DirectGrid.open(config, new SimpleMeterRegistry())) {
+            direct.map("kv", String.class).put(key, "value").run(null, new Sending(Duration.ofMinutes(1)));
         }
     }
 

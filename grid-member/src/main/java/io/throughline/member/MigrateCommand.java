@@ -108,7 +108,7 @@ final class MigrateCommand implements Callable<Integer> {
                 System.out.println(Throughline.migrationScript(file, owner));
                 return 0;
             }
-            GridConfig migrated = CurrentShards.of(migrate(file, owner));
+            GridConfig migrated = CurrentShards.withoutLost(migrate(file, owner));
             System.out.println("up to date: " + String.join(", ", migrated.shardNames()) + ", each with maps "
                     + migrated.tables().stream().map(GridMapConfig::name).collect(Collectors.joining(", ")));
             return 0;

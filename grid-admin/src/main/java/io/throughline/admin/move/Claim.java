@@ -4,6 +4,7 @@ import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.MoveState;
 import io.throughline.mapstore.migration.RoutesSetup;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,16 +46,21 @@ public final class Claim implements AutoCloseable {
     private boolean settled;
     private Deadline nextSign = Deadline.now();
 
-    private Claim(GridConfig config, MigrationConfig owner, MoveOptions options) {
+    private Claim(GridConfig config, MigrationConfig owner, MoveOptions options, Set<String> lost) {
         this.options = options;
         this.token = new Token(options.takeOver());
-        this.sessions = new Sessions(config, owner.credentials(), token.applicationName());
+        this.sessions = new Sessions(config, owner.credentials(), token.applicationName(), lost);
         this.checks = new CheckedCommit(config.durability(), "throughline.mover");
     }
 
     /** Claims all shards that the grid has now, and publishes any change that has been decided. */
     public static Claim take(GridConfig config, MigrationConfig owner, MoveOptions options) {
-        Claim claim = new Claim(config, owner, options);
+        return take(config, owner, options, Set.of());
+    }
+
+    /** Leaves out lost shards, for a removal. They cannot gain partitions meanwhile, because every possible source is claimed. */
+    public static Claim take(GridConfig config, MigrationConfig owner, MoveOptions options, Set<String> lost) {
+        Claim claim = new Claim(config, owner, options, lost);
         try {
             claim.settle();
             return claim;
@@ -89,22 +96,38 @@ public final class Claim implements AutoCloseable {
         return placement();
     }
 
-    /** Refuses a shard with partitions, rows of ours or an unfinished move. The others get its Compact schemas. */
+    /** Refuses a shard with partitions, rows of ours or an unfinished move. The others get its Compact schemas, unless it is lost. */
     public Placement remove(String shard) {
         persist(() -> {
             if (placement().removed().contains(shard)) {
                 return;
             }
-            Session removed = sessions.on(shard);
-            MoveChecks.requireDrained(sessions, removed, placement());
-            for (Session other : sessions.all()) {
-                if (!other.equals(removed)) {
-                    durably(other, () -> SharedRecords.copy(removed, other));
-                }
+            if (sessions.lost().contains(shard)) {
+                endMoveOf(shard);
+            } else {
+                handOver(sessions.on(shard));
             }
-            change(placement().without(shard));
+            change(placement().without(shard, sessions.lost()));
         });
         return placement();
+    }
+
+    private void handOver(Session removed) throws SQLException {
+        MoveChecks.requireDrained(sessions, removed, placement());
+        for (Session other : sessions.all()) {
+            if (!other.equals(removed)) {
+                durably(other, () -> SharedRecords.copy(removed, other));
+            }
+        }
+    }
+
+    /** A shard without partitions is a source after the switch, or a receiver before it. Either has only copies. */
+    private void endMoveOf(String lost) throws SQLException {
+        MoveState state = sessions.unfinishedMove().orElse(null);
+        if (state != null && (state.source().equals(lost) || state.receiver().equals(lost))) {
+            Move move = new Move(state.source(), state.receiver(), state.partitions(), state.rowsExpected(), 0);
+            new CleanUp(this, new Progress(this, move)).run();
+        }
     }
 
     private void change(Placement next) throws SQLException {

@@ -61,6 +61,10 @@ final class MoveChecks {
             SELECT format('is in the publication %I, whose subscribers see a move as inserts and deletes.', pubname)
             FROM entries JOIN pg_publication_tables ON tablename = relname AND quote_ident(schemaname)::regnamespace = relnamespace""";
 
+    /** A shard without partitions misses the schema migrations that run while it is down. */
+    private static final String MIGRATIONS =
+            "SELECT version FROM throughline.flyway_schema_history WHERE success AND script LIKE 'V%'";
+
     private MoveChecks() {}
 
     static void requireFit(Session source, Session receiver) throws SQLException {
@@ -90,6 +94,9 @@ final class MoveChecks {
             for (Session session : List.of(source, receiver)) {
                 reasons.addAll(about(session, table, session.texts(OBSTACLES, table.name(), ON_INSERT | ON_DELETE)));
             }
+        }
+        if (!receiver.texts(MIGRATIONS).containsAll(source.texts(MIGRATIONS))) {
+            reasons.add(receiver.shard() + " has missed a schema migration. Run 'grid-member migrate'.");
         }
         Drift drift = drift(source, receiver);
         if (!drift.isEmpty()) {

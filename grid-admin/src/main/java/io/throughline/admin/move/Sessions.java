@@ -30,6 +30,7 @@ final class Sessions implements AutoCloseable {
 
     private final GridConfig config;
     private final ShardConnections connections;
+    private final Set<String> lost;
     private final Map<String, ShardConfig> known = new LinkedHashMap<>();
 
     /** These remember each shard's timeline, and refuse a former primary. */
@@ -38,6 +39,12 @@ final class Sessions implements AutoCloseable {
     private final Map<String, Session> open = new TreeMap<>();
 
     Sessions(GridConfig config, Credentials role, String applicationName) {
+        this(config, role, applicationName, Set.of());
+    }
+
+    /** @param lost the shards that are not asked. They must have no partitions. */
+    Sessions(GridConfig config, Credentials role, String applicationName, Set<String> lost) {
+        this.lost = Set.copyOf(lost);
         this.config = config;
         this.connections = new ShardConnections(
                 config.database().name(),
@@ -55,7 +62,7 @@ final class Sessions implements AutoCloseable {
         Placement newest = null;
         while (!toAsk.isEmpty()) {
             ShardConfig shard = toAsk.remove();
-            if (!asked.add(shard.name())) {
+            if (lost.contains(shard.name()) || !asked.add(shard.name())) {
                 continue;
             }
             try {
@@ -76,7 +83,17 @@ final class Sessions implements AutoCloseable {
         }
         keepOnly(Objects.requireNonNull(newest));
         requireOneGrid();
+        for (String shard : lost) {
+            if (newest.uses(shard, config)) {
+                throw MoveException.refused(
+                        shard + " does not answer, and has gained partitions. Start it, and run the command again.");
+            }
+        }
         return newest;
+    }
+
+    Set<String> lost() {
+        return lost;
     }
 
     void keepOnly(Placement placement) {

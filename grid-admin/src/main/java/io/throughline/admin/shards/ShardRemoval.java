@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.migration.OwnedGrid;
 import io.throughline.mapstore.schema.GridTables;
+import io.throughline.mapstore.schema.LostShards;
 import io.throughline.mapstore.schema.Pause;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.UserTables;
@@ -35,7 +36,7 @@ public final class ShardRemoval {
         GridConfig config = grid.config();
         if (!grid.placement().has(shard)) {
             return List.of("The grid has no shard " + shard + ". Its shards are "
-                    + String.join(", ", config.shardNames()) + ".");
+                    + String.join(", ", grid.placement().shardMap().shards()) + ".");
         }
         if (!grid.isEnabled()) {
             return List.of("The shards of this grid are fixed. Run './grid shards enable' first.");
@@ -46,6 +47,9 @@ public final class ShardRemoval {
                         map -> obstacles.add(
                                 shard + " has the table of " + map.setting()
                                         + ", and your own tables never move. Copy it to another shard and name that one, or remove the map."));
+        if (grid.sessions().lost().names().contains(shard)) {
+            return obstacles;
+        }
         grid.sessions().run(shard, "looking for rows", owner -> {
             String member = TableShape.quoted(config.database().credentials().user());
             String granted = String.join(", ", Queries.column(owner, GRANTED_TABLES, member));
@@ -67,6 +71,16 @@ public final class ShardRemoval {
             }
         });
         return obstacles;
+    }
+
+    /** Says what cannot be checked without these shards. */
+    public static List<String> warnings(LostShards lost) {
+        return lost.names().stream()
+                .sorted()
+                .map(shard -> shard + " does not answer (" + lost.reasons().get(shard)
+                        + "), so it was not searched for tables or rows of yours. The other shards say that it has no partitions."
+                        + " If you have restored them from a backup, it may have newer rows, so start it first.")
+                .toList();
     }
 
     /** Returns the members that still use a removed shard. A server that does not answer as that shard has none. */

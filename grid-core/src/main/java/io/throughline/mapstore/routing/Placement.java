@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of a grid's routes: its shards, and where each partition is. Immutable.
  *
- * @param version 0 until {@code shards enable}, which makes it 1. Each later change adds one.
+ * @param version 0 until {@code shards enable}, which makes it 1. Each later change raises it.
  * @param id tells the tries for one version apart
  * @param decidedBy the shard that commits this version first. The others get it only when it is durable there.
  * @param changedIn for each shard that has gained or lost partitions, the last version in which it did
@@ -105,6 +105,24 @@ public record Placement(
                 Stream.concat(removed.stream(), Stream.of(shard)).toList());
     }
 
+    /**
+     * As {@link #without(String)}, while these shards do not answer. None of them can decide. One of them may have decided the next version
+     * just before it went, so that number is left out.
+     */
+    public Placement without(String shard, Set<String> lost) {
+        Placement next = without(shard);
+        if (lost.isEmpty()) {
+            return next;
+        }
+        String decider = next.shards.stream()
+                .map(ShardConfig::name)
+                .filter(name -> !lost.contains(name))
+                .findFirst()
+                .orElseThrow();
+        return new Placement(
+                next.version + 1, next.id, decider, next.shards, next.shardMap, next.changedIn, next.removed, leaders);
+    }
+
     private Placement next(
             String decider,
             List<ShardConfig> listed,
@@ -127,6 +145,12 @@ public record Placement(
 
     public boolean has(String shard) {
         return shardMap.shards().contains(shard);
+    }
+
+    /** Tells whether a shard has partitions, or a user's table of this file. */
+    public boolean uses(String shard, GridConfig file) {
+        return (has(shard) && !shardMap.partitionsOf(shard).isEmpty())
+                || file.shardsOfUserTables().containsValue(shard);
     }
 
     /** Tells whether a shard whose own routes have this version serves exactly the partitions that this version gives it. */

@@ -68,12 +68,12 @@ public final class GridAgreement {
         }
     }
 
-    /** Compares the versions of the routes. That needs the records of all shards, as they were at one moment. */
-    public void refuseOtherVersions(Refusals refusals) {
+    /** Compares the versions of the routes. That needs the records of all shards but the lost, as they were at one moment. */
+    public void refuseOtherVersions(LostShards lost, Refusals refusals) {
         if (refusals.reasons().isEmpty()) {
             GridRecord.newest(records.values())
                     .ifPresent(newest -> new RouteVersions(records, newest)
-                            .faults(config.file())
+                            .faults(config.file(), lost)
                             .forEach(refusals::add));
         }
     }

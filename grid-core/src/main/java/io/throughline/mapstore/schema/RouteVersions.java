@@ -3,6 +3,7 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.routing.Placement;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,10 @@ public record RouteVersions(Map<String, GridRecord> records, Placement newest) {
 
     /** Returns why these shards cannot serve together. An unfinished publication is no fault, because members finish it. */
     public List<String> faults(Path file) {
+        return faults(file, LostShards.NONE);
+    }
+
+    List<String> faults(Path file, LostShards lost) {
         List<String> faults = new ArrayList<>();
         records.forEach((shard, record) -> {
             if (newest.has(shard) && isRestored(shard, record)) {
@@ -27,7 +32,11 @@ public record RouteVersions(Map<String, GridRecord> records, Placement newest) {
                                 + ", so it was restored from before a move. Restore it to a later point, or see \"A backup from before a move\" in docs/operations/backup.md");
             }
         });
-        if (!records.keySet().equals(Set.copyOf(newest.shardMap().shards()))) {
+        Set<String> needed = new HashSet<>(newest.shardMap().shards());
+        // A shard may have gained partitions since it was found lost.
+        needed.removeIf(shard -> lost.names().contains(shard)
+                && newest.shardMap().partitionsOf(shard).isEmpty());
+        if (!records.keySet().equals(needed)) {
             faults.add("the grid has the shards " + newest.shardMap().shards() + ", and not " + records.keySet()
                     + ". Correct " + file + ", or run './grid shards add' for a new shard");
         }
@@ -38,7 +47,10 @@ public record RouteVersions(Map<String, GridRecord> records, Placement newest) {
         if (record.version() == newest.version()) {
             return !isNewest(record.routes());
         }
-        return newest.findsRestored(shard, record.version(), record.prepared());
+        // A restored shard may have removed a lost one, which has come back with the later routes.
+        Placement own = record.routes();
+        return (own != null && !newest.removed().containsAll(own.removed()))
+                || newest.findsRestored(shard, record.version(), record.prepared());
     }
 
     private boolean isNewest(@Nullable Placement version) {

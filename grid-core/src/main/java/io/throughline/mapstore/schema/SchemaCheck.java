@@ -101,6 +101,7 @@ public final class SchemaCheck {
                                 tables.ofGrid(connection).stream())
                         .toList());
         CheckedGrid grid = agreed(config, sessions);
+        sessions.lost().warnings().forEach(warning -> log.warn("{}", warning));
         refuse(sessions, ofMember);
         refuse(
                 sessions,
@@ -124,12 +125,12 @@ public final class SchemaCheck {
         refusals.throwIfAny();
     }
 
-    /** @param sessions on all shards */
+    /** @param sessions on all shards but the lost */
     public static CheckedGrid agreed(GridConfig config, ShardSessions sessions) {
         Refusals refusals = new Refusals();
         GridAgreement agreement = new GridAgreement(config, GridTables.readAll(sessions));
         Optional<CheckedGrid> grid = agreement.complete(refusals);
-        agreement.refuseOtherVersions(refusals);
+        agreement.refuseOtherVersions(sessions.lost(), refusals);
         refusals.throwIfAny();
         return grid.orElseThrow();
     }

@@ -15,6 +15,7 @@ public final class ShardSessions implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ShardSessions.class);
 
     private final Map<String, Connection> connections = new LinkedHashMap<>();
+    private LostShards lost = LostShards.NONE;
 
     /** What is done on one shard. */
     public interface Work<T> {
@@ -27,6 +28,15 @@ public final class ShardSessions implements AutoCloseable {
 
     public void add(String shard, Connection connection) {
         connections.put(shard, connection);
+    }
+
+    void leaveOut(LostShards shards) {
+        lost = shards;
+    }
+
+    /** Returns the shards of the grid that have no session here. */
+    public LostShards lost() {
+        return lost;
     }
 
     /** @param what completes "shard-1: … failed" */

@@ -56,9 +56,9 @@ public final class StartConnector {
         return open(shards, shard -> false);
     }
 
-    /** @param removed is asked between the tries, and ends the wait for a shard */
-    ShardSessions open(List<ShardConfig> shards, Predicate<ShardConfig> removed) {
-        return open(shards, connections::primaryOf, removed);
+    /** @param needless is asked between the tries, and ends the wait for a shard */
+    ShardSessions open(List<ShardConfig> shards, Predicate<ShardConfig> needless) {
+        return open(shards, connections::primaryOf, needless);
     }
 
     public ShardConnections connections() {
@@ -71,12 +71,12 @@ public final class StartConnector {
     }
 
     private ShardSessions open(
-            List<ShardConfig> shards, Function<ShardConfig, DataSource> primaries, Predicate<ShardConfig> removed) {
+            List<ShardConfig> shards, Function<ShardConfig, DataSource> primaries, Predicate<ShardConfig> needless) {
         ShardSessions sessions = new ShardSessions();
         Refusals refusals = new Refusals();
         Instant deadline = clock.instant().plus(startTimeout);
         for (ShardConfig shard : shards) {
-            Connection connection = connect(shard, primaries.apply(shard), deadline, refusals, removed);
+            Connection connection = connect(shard, primaries.apply(shard), deadline, refusals, needless);
             if (connection != null) {
                 sessions.add(shard.name(), connection);
             }
@@ -95,7 +95,7 @@ public final class StartConnector {
             DataSource primary,
             Instant deadline,
             Refusals refusals,
-            Predicate<ShardConfig> removed) {
+            Predicate<ShardConfig> needless) {
         Instant nextLine = clock.instant();
         while (true) {
             try {
@@ -110,8 +110,8 @@ public final class StartConnector {
                     refusals.add(loginRefused(shard, e), e);
                     return null;
                 }
-                if (now.isBefore(deadline) && removed.test(shard)) {
-                    refusals.add(shard.name() + " was removed from the grid", e);
+                if (now.isBefore(deadline) && needless.test(shard)) {
+                    refusals.add(shard.name() + " does not answer, and has no partitions", e);
                     return null;
                 }
                 if (!now.isBefore(deadline) || !Pause.of(PAUSE)) {

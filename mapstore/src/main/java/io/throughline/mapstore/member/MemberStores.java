@@ -87,7 +87,7 @@ public final class MemberStores implements AutoCloseable {
         List<ShardPool> pools = connected.pools();
         // These four may refuse the start, so they come before the core starts its threads.
         Transport transport = config.security() == null ? null : Transport.of(member, config.file());
-        Feature objects = StoredObjects.open(member, config, pools);
+        Feature objects = StoredObjects.open(member, config, pools, routes.placement());
         Patches patches = new Patches(member, config);
 
         this.gridMembers = new GridMembers(gridId, pools);
@@ -167,12 +167,14 @@ public final class MemberStores implements AutoCloseable {
     }
 
     /**
-     * The shards on which another grid's living writers were found. Waits until that is known of each, or for as long as given.
+     * The shards on which another grid's living writers were found. Waits until that is known of each that is in use, or for as long as given.
      */
     public List<String> shardsOfAnotherGrid(Duration patience) {
         Deadline end = Deadline.after(patience);
         for (MemberShard shard : core.shards()) {
-            shard.writer().awaitUnknownWritersJudged(end.left());
+            if (routesHealth.isInUse(shard.name())) {
+                shard.writer().awaitUnknownWritersJudged(end.left());
+            }
         }
         return core.shards().stream()
                 .filter(shard -> shard.writer().anotherGridWrites())

@@ -43,11 +43,14 @@ public final class OwnedGrid {
         this.checked = SchemaCheck.agreed(config, sessions);
     }
 
-    /** @param exclusive whether migrations and changes of the users must wait until the work has ended */
-    public static <T> T with(GridConfig file, boolean exclusive, Function<OwnedGrid, T> work) {
+    /**
+     * @param exclusive whether migrations and changes of the users must wait until the work has ended
+     * @param withoutLost whether the work can do without shards that have no partitions and do not answer
+     */
+    public static <T> T with(GridConfig file, boolean exclusive, boolean withoutLost, Function<OwnedGrid, T> work) {
         GridConfig current = new StoredShards(file).config();
         return new StoredShards(current, connector(current))
-                .<Supplier<T>>withSessions((config, sessions) -> {
+                .<Supplier<T>>withSessions(withoutLost, (config, sessions) -> {
                     if (exclusive) {
                         String decider = GridAgreement.decider(config);
                         sessions.run(
@@ -73,7 +76,7 @@ public final class OwnedGrid {
         return SchemaMigration.connector(config, SchemaMigration.ownerOf(config, null));
     }
 
-    /** Returns the settings with the shards that the grid has. */
+    /** Returns the settings with the shards that the grid has, except for the lost. */
     public GridConfig config() {
         return config;
     }

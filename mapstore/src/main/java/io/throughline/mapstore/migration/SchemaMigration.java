@@ -183,6 +183,7 @@ public final class SchemaMigration {
             protectSubscribers(sessions, subscribers == Subscribers.UNPREPARED_AT_START);
         }
         if (dryRun == null) {
+            sessions.lost().warnings().forEach(warning -> log.warn("A shard is not migrated: {}", warning));
             config.shards().forEach(this::migrateSchemas);
             makeGrid(sessions, decider);
             config.shardNames()
@@ -193,6 +194,9 @@ public final class SchemaMigration {
                             shard, "preparing for moves", owner -> RoutesSetup.afterMigration(owner, config)));
             sessions.onEach("granting to the grid's users", this::grantToUsers);
         } else {
+            for (String warning : sessions.lost().warnings()) {
+                dryRun.accept("-- " + warning.replaceAll("\\R", " "));
+            }
             config.shards().forEach(shard -> describe(sessions, shard, dryRun));
         }
         return refusals;
@@ -269,7 +273,7 @@ public final class SchemaMigration {
         Refusals refusals = new Refusals();
         GridAgreement agreement = new GridAgreement(config, GridTables.readAll(sessions));
         agreement.refuseUnlessCompletable(refusals);
-        agreement.refuseOtherVersions(refusals);
+        agreement.refuseOtherVersions(sessions.lost(), refusals);
         refusals.throwIfAny();
     }
 

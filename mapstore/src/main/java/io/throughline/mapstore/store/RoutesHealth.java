@@ -1,6 +1,7 @@
 package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.ShardHealth;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.internal.MoveState;
 import io.throughline.mapstore.internal.RoutesSource;
 import io.throughline.mapstore.routing.Placement;
@@ -9,14 +10,24 @@ import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the health of a member's shards together with their routes, and notes the unfinished move. Thread-safe. */
 public final class RoutesHealth implements RoutesSource {
+
+    /** A member whose check takes ten seconds is not ready, and shards that it does not need must not cause that. */
+    private static final Duration WAIT_FOR_UNUSED = Duration.ofSeconds(3);
+
+    private record Look(ShardHealth health, @Nullable MoveState move) {}
 
     private final MemberCore core;
     private volatile @Nullable MoveState move;
@@ -44,7 +55,7 @@ public final class RoutesHealth implements RoutesSource {
 
     @Override
     public boolean isInUse(String shard) {
-        return partitionsOn(shard) > 0 || core.config().shardsOfUserTables().containsValue(shard);
+        return core.liveRoutes().placement().uses(shard, core.config());
     }
 
     @Override
@@ -52,26 +63,44 @@ public final class RoutesHealth implements RoutesSource {
         return Optional.ofNullable(move);
     }
 
-    /** Checks the shards one after the other. */
+    /** Checks the shards that are in use one after the other, and the others beside them. */
     public List<ShardHealth> health() {
+        List<MemberShard> shards = core.shards();
+        Map<MemberShard, CompletableFuture<Look>> unused = shards.stream()
+                .filter(shard -> !isInUse(shard.name()))
+                .collect(Collectors.toMap(shard -> shard, this::lookBriefly));
         List<ShardHealth> found = new ArrayList<>();
         List<MoveState> moves = new ArrayList<>();
-        for (MemberShard shard : core.shards()) {
-            ShardHealth health = ShardProbe.of(shard.pool(), core.config());
-            if (version() > 0 && !health.primary().isEmpty()) {
-                try (ShardConnection connection = shard.pool().connect()) {
-                    health = withRoutes(health, connection.jdbc());
-                    MoveState.read(connection.jdbc()).ifPresent(moves::add);
-                } catch (SQLException failure) {
-                    health = unwritable(health, "its routes cannot be read: " + failure.getMessage());
-                }
-            }
+        for (MemberShard shard : shards) {
+            CompletableFuture<Look> begun = unused.get(shard);
+            Look look = begun == null ? look(shard) : begun.join();
+            Optional.ofNullable(look.move()).ifPresent(moves::add);
             if (core.shards().contains(shard)) {
-                found.add(health);
+                found.add(look.health());
             }
         }
         move = moves.stream().min(Comparator.comparing(MoveState::silence)).orElse(null);
         return found;
+    }
+
+    private CompletableFuture<Look> lookBriefly(MemberShard shard) {
+        Look silent = new Look(new ShardHealth(shard.name(), false, "", 0, 0, "it does not answer"), null);
+        return CompletableFuture.supplyAsync(() -> look(shard), Daemons.threadPerTask("throughline-health"))
+                .completeOnTimeout(silent, WAIT_FOR_UNUSED.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private Look look(MemberShard shard) {
+        ShardHealth health = ShardProbe.of(shard.pool(), core.config());
+        if (version() == 0 || health.primary().isEmpty()) {
+            return new Look(health, null);
+        }
+        try (ShardConnection connection = shard.pool().connect()) {
+            return new Look(
+                    withRoutes(health, connection.jdbc()),
+                    MoveState.read(connection.jdbc()).orElse(null));
+        } catch (SQLException failure) {
+            return new Look(unwritable(health, "its routes cannot be read: " + failure.getMessage()), null);
+        }
     }
 
     private ShardHealth withRoutes(ShardHealth health, Connection connection) throws SQLException {

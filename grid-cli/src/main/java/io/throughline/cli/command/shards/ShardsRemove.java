@@ -90,9 +90,12 @@ final class ShardsRemove implements Callable<Integer> {
                 steps.add("Stop the three servers of " + name + ", and delete all their files.");
             }
         }
-        return ShardsChange.withoutRows(
+        return new ShardsChange(
                         steps,
                         obstacles,
+                        plan == null ? List.of() : plan.warnings(),
+                        List.of(),
+                        false,
                         () -> {
                             List<String> notes =
                                     ShardsChange.joined(plan == null ? List.of() : plan.apply(), file.apply(null));

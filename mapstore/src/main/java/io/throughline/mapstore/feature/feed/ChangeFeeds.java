@@ -102,7 +102,10 @@ public final class ChangeFeeds implements Feature {
 
     /** A lease begins by dropping the partition's entries, so an initial load has to wait for this. */
     public boolean haveBegun() {
-        return feeds.values().stream().allMatch(feed -> feed.hasLeasedFor(UNTIL_OTHERS_LEASE));
+        Placement routes = core.liveRoutes().placement();
+        return feeds.entrySet().stream()
+                .filter(feed -> routes.uses(feed.getKey().name(), config))
+                .allMatch(feed -> feed.getValue().hasLeasedFor(UNTIL_OTHERS_LEASE));
     }
 
     public List<FeedStatus> statuses() {

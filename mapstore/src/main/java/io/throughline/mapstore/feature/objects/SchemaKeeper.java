@@ -9,6 +9,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
+import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardErrands;
 import io.throughline.mapstore.shard.ShardPool;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a member's Compact schemas on the shards.
  *
  * <p>Every shard gets every schema, so that each shard's backup can be read by itself. A schema counts as stored as soon as one shard
- * has it durably, because a failing shard must not hold up the others. That is enough, since a starting member reads all shards.
- * Thread-safe.
+ * that is in use has it durably, because a failing shard must not hold up the others. That is enough, since a starting member reads all
+ * those shards. Thread-safe.
  */
 final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
 
@@ -47,6 +48,7 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
     private final DurableSchemas service;
     private final SchemaStatement statement;
     private final Duration timeout;
+    private final GridConfig config;
     private final List<ShardPool> pools;
     private final List<Shard> shards = new CopyOnWriteArrayList<>();
 
@@ -56,27 +58,28 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
     /** Each future completes when the first shard has the schema. */
     private final Map<Long, CompletableFuture<Void>> schemas = new ConcurrentHashMap<>();
 
-    private SchemaKeeper(MemberInternals member, GridConfig config, List<ShardPool> pools) {
+    private SchemaKeeper(MemberInternals member, GridConfig config, List<ShardPool> pools, Placement routes) {
+        this.config = config;
         this.service = DurableSchemas.of(member);
         this.statement = new SchemaStatement(CommitGuard.of(config));
         this.timeout = config.write().timeout();
         this.pools = pools;
-        followShards();
+        followShards(routes);
     }
 
     /**
      * Gives the member the schemas of all shards, and each shard those that it lacks. Call it before the member joins.
      *
-     * @throws StartRefusedException if the member cannot keep schemas, or a shard cannot be read
+     * @throws StartRefusedException if the member cannot keep schemas, or a shard in use cannot be read
      */
-    static SchemaKeeper start(MemberInternals member, GridConfig config, List<ShardPool> pools) {
-        SchemaKeeper keeper = new SchemaKeeper(member, config, pools);
+    static SchemaKeeper start(MemberInternals member, GridConfig config, List<ShardPool> pools, Placement routes) {
+        SchemaKeeper keeper = new SchemaKeeper(member, config, pools, routes);
         keeper.exchange();
         return keeper;
     }
 
     /** Gives all schemas to the shards that have been added, and forgets those that have been removed. It does not wait. */
-    void followShards() {
+    void followShards(Placement routes) {
         for (ShardPool pool : pools) {
             if (shards.stream().noneMatch(shard -> shard.pool.equals(pool))) {
                 Shard added = new Shard(pool);
@@ -89,6 +92,7 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
                 shards.stream().filter(shard -> !pools.contains(shard.pool)).toList();
         shards.removeAll(removed);
         removed.forEach(shard -> shard.errands.close());
+        shards.forEach(shard -> shard.follow(routes));
     }
 
     private void exchange() {
@@ -97,10 +101,14 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
             try {
                 found.put(shard, shard.read());
             } catch (SQLException e) {
-                throw new StartRefusedException(
-                        shard.pool.shard() + ": the Compact schemas cannot be read: " + e.getMessage()
-                                + ". Start again when the shard has a primary",
-                        e);
+                if (shard.inUse.isDone()) {
+                    throw new StartRefusedException(
+                            shard.pool.shard() + ": the Compact schemas cannot be read: " + e.getMessage()
+                                    + ". Start again when the shard has a primary",
+                            e);
+                }
+                // It gets all schemas if it comes back.
+                found.put(shard, Set.of());
             }
         }
         Set<CompactSchema> all = new HashSet<>();
@@ -192,9 +200,20 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
         private final ShardErrands errands;
         private final AtomicBoolean reading = new AtomicBoolean();
 
+        /** Is complete while the grid cannot start without this shard. */
+        private volatile CompletableFuture<Void> inUse = new CompletableFuture<>();
+
         Shard(ShardPool pool) {
             this.pool = pool;
             this.errands = new ShardErrands("throughline-schemas-", pool);
+        }
+
+        void follow(Placement routes) {
+            if (routes.uses(pool.shard(), config)) {
+                inUse.complete(null);
+            } else if (inUse.isDone()) {
+                inUse = new CompletableFuture<>();
+            }
         }
 
         /** Leaves out damaged rows. Only the entries that need them fail. */
@@ -243,6 +262,7 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
                                     pool.shard(),
                                     schema.typeName(),
                                     reason))
+                    .thenCompose(written -> inUse)
                     .thenAccept(stored::complete);
         }
 

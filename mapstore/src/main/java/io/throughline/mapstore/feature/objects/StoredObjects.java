@@ -28,17 +28,17 @@ public final class StoredObjects implements Feature, MapFeature {
     /**
      * Reads the shards' schemas if any map has the format {@code any}.
      *
-     * @throws io.throughline.mapstore.StartRefusedException if the member cannot keep schemas, or a shard cannot be read
+     * @throws io.throughline.mapstore.StartRefusedException if the member cannot keep schemas, or a shard in use cannot be read
      */
-    public static Feature open(MemberInternals member, GridConfig config, List<ShardPool> pools) {
+    public static Feature open(MemberInternals member, GridConfig config, List<ShardPool> pools, Placement routes) {
         return config.hasSerializedMaps()
-                ? new StoredObjects(SchemaKeeper.start(member, config, pools))
+                ? new StoredObjects(SchemaKeeper.start(member, config, pools, routes))
                 : new Feature() {};
     }
 
     @Override
     public void beforeRouting(Placement next) {
-        schemas.followShards();
+        schemas.followShards(next);
     }
 
     @Override

@@ -45,6 +45,7 @@ final class Users {
         this.atStart = core.shards().stream()
                 .map(this::grantsOf)
                 .map(ShardGrants::name)
+                .filter(shard -> placement.uses(shard, core.config()))
                 .toList();
         this.shards = withSay();
     }
@@ -61,7 +62,7 @@ final class Users {
         }
     }
 
-    /** An added shard that has not answered yet takes nobody's rights, like any other that is silent. */
+    /** An added or drained shard that has not answered yet takes nobody's rights, like any other that is silent. */
     private List<ShardGrants> withSay() {
         return followed.values().stream()
                 .filter(shard -> hasHadRows(shard.name()))
@@ -71,10 +72,8 @@ final class Users {
 
     private boolean hasHadRows(String shard) {
         return !placement.isEnabled()
-                || core.config().shardsOfUserTables().containsValue(shard)
                 || placement.changedIn().containsKey(shard)
-                || (placement.has(shard)
-                        && !placement.shardMap().partitionsOf(shard).isEmpty());
+                || placement.uses(shard, core.config());
     }
 
     /** Tells whether each shard that has a say has answered once. */
