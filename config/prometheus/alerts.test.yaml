@@ -67,6 +67,27 @@ tests:
             exp_annotations:
               summary: "shard-2 archives no WAL, so it cannot be restored to a moment (docs/operations/backup.md)"
 
+  - name: one backup is overdue, one is a shard's first, and one is unknown
+    interval: 5m
+    input_series:
+      - series: throughline_shard_backup_overdue{shard="shard-1", member="member-1"}
+        values: 1x13
+      - series: throughline_shard_backup_overdue{shard="shard-1", member="member-2"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+      - series: throughline_shard_backup_overdue{shard="shard-2", member="member-1"}
+        values: 1x6 0x6
+      - series: throughline_shard_backup_overdue{shard="shard-3", member="member-1"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - alertname: BackupTooOld
+        eval_time: 30m
+      - alertname: BackupTooOld
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: shard-1}
+            exp_annotations:
+              summary: "shard-1 has no recent base backup; doctor says more"
+
   - name: all is well
     interval: 5s
     input_series:

@@ -92,6 +92,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.shard }} archives no WAL, so it cannot be restored to a moment (docs/operations/backup.md)"
+      - alert: BackupTooOld
+        # A new or restored shard may have no backup until its first one is complete.
+        expr: max by (shard) (throughline_shard_backup_overdue) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.shard }} has no recent base backup; doctor says more"
       - alert: StoresWait
         expr: sum by (shard) (throughline_queue_waiting{lane="write"}) > 5000
         for: 30s

@@ -237,6 +237,16 @@ class InspectionTest {
         }
     }
 
+    @Test
+    void a_shard_without_a_primary_is_a_fault_with_any_durability() {
+        String host =
+                Pattern.quote('"' + database.shards().shard("shard-1").primary().address() + '"');
+        String onlyStandbys = database.yaml().replaceFirst(host + ", ?|, ?" + host, "");
+
+        assertThat(wrong(database.config(onlyStandbys + "durability: single\n")))
+                .anyMatch(finding -> finding.text().startsWith("all of its servers are standbys"));
+    }
+
     private static String withHost(String address) {
         String first = '"' + database.shards().shard("shard-1").hosts().get(0);
         return database.yaml().replace(first, '"' + address + "\", " + first);

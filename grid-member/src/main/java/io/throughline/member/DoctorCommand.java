@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:No guarantee is broken.",
-            "1:A guarantee is broken, or a file, server or member could not be checked.",
+            "0:The checks that ran found no broken guarantee.",
+            "1:A guarantee is broken, or a file, server or member could not be reached.",
             "2:The command line is invalid."
         },
         footer = {

@@ -282,8 +282,8 @@ class ManagedServerTest {
         assertThat(findings).extracting(Finding::level).containsOnly(Finding.Level.FINE);
         assertThat(findings)
                 .extracting(Finding::check)
-                .containsExactly("durability", "archive", "settings", "connections");
-        assertThat(findings).extracting(Finding::checked).containsExactly(true, false, false, true);
+                .containsExactly("durability", "archive", "settings", "connections", "disk");
+        assertThat(findings).extracting(Finding::checked).containsExactly(true, false, false, true, false);
         assertThat(findings.get(0).text()).contains(Durability.PROVIDER.promise());
         assertThat(findings.get(2).text()).startsWith("not looked at: ");
     }

@@ -7,6 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.internal.BaseBackup;
 import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.member.metrics.ShardMeters;
 import java.io.IOException;
@@ -38,7 +39,12 @@ class ShardMetersTest {
         registry.config().commonTags("member", "member-1");
         WalArchive failing = new WalArchive(WalArchive.State.FAILING, "a file", Instant.ofEpochSecond(60), "it fails");
         ShardMeters meters = new ShardMeters(
-                registry, () -> Objects.requireNonNull(now.get()), shard -> 7, List::of, shard -> failing);
+                registry,
+                () -> Objects.requireNonNull(now.get()),
+                shard -> 7,
+                List::of,
+                shard -> failing,
+                shard -> new BaseBackup(BaseBackup.State.OVERDUE, Instant.ofEpochSecond(30), "it is old"));
 
         for (ShardConfig only : both.shards()) {
             now.set(both.withShards(List.of(only)));
@@ -47,7 +53,8 @@ class ShardMetersTest {
                     .containsExactly(
                             "throughline_shard_partitions{member=\"member-1\",shard=\"" + only.name() + "\"} 7.0");
             assertThat(registry.scrape().replaceAll("\\{.*}", ""))
-                    .contains("archive_failing 1.0", "archive_off 0.0", "archive_last_timestamp_seconds 60.0");
+                    .contains("archive_failing 1.0", "archive_off 0.0", "archive_last_timestamp_seconds 60.0")
+                    .contains("backup_overdue 1.0", "backup_last_timestamp_seconds 30.0");
         }
     }
 }

@@ -19,6 +19,7 @@ import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.MoveState;
 import io.throughline.mapstore.internal.ServerFindings;
 import io.throughline.mapstore.internal.SubscriberNeeds;
+import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.mapstore.migration.MapChecks;
 import io.throughline.mapstore.migration.Publications;
 import io.throughline.mapstore.migration.RoutesSetup;
@@ -35,6 +36,7 @@ import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.StoredShards;
 import io.throughline.mapstore.shard.Archiving;
+import io.throughline.mapstore.shard.BaseBackups;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -230,7 +232,12 @@ public final class ServerCheck {
                 look(where, "replication", Level.BREAKS_PROMISE, () -> replication.read(host, connection, primary));
                 lookAtServer(shard.name(), where, host, connection, primary);
             } catch (SQLException e) {
-                fault(where, "answer", closed(config.database().credentials().user(), "database", e));
+                findings.add(new Finding(
+                                Level.BREAKS_PROMISE,
+                                where,
+                                "answer",
+                                closed(config.database().credentials().user(), "database", e))
+                        .withoutCheckOf("a server that did not answer"));
             }
         }
         findings.addAll(first, replication.findings());
@@ -272,7 +279,7 @@ public final class ServerCheck {
             look(where, "publications", Level.FINE, () -> lookAtPublications(shard, where, host, connection));
         }
         if (primary && thorough) {
-            findings.add(ArchiveFinding.of(where, Archiving.of(connection, config.durability())));
+            lookAtBackups(where, connection);
             look(
                     where,
                     "dumps",
@@ -299,7 +306,23 @@ public final class ServerCheck {
                     () -> findings.add(ConnectionLimits.check(connection, config, shard, where)));
             if (config.durability() != Durability.PROVIDER) {
                 look(where, "disk", Level.FINE, () -> new ServerDisk(where, findings).check(connection));
+            } else {
+                findings.add(new Finding(
+                                Level.FINE,
+                                where,
+                                "disk",
+                                "SQL cannot see a provider's storage. Check in its console that it is replicated and has room")
+                        .withoutCheckOf("the provider's storage"));
             }
+        }
+    }
+
+    private void lookAtBackups(String where, Connection primary) {
+        WalArchive archive = Archiving.of(primary, config.durability());
+        findings.add(ArchiveFinding.of(where, archive));
+        // In the other cases, the archive's finding already says what to do about backups.
+        if (archive.state() != WalArchive.State.OFF && config.durability() != Durability.PROVIDER) {
+            findings.add(BackupFinding.of(where, new BaseBackups().of(primary)));
         }
     }
 

@@ -3,25 +3,25 @@ package io.throughline.admin.inspection;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * Whether a server's disk has room for what its settings allow the WAL to grow to. PostgreSQL tells only superusers where its data
- * is. But if it runs on this machine, its command line does.
- */
-public final class ServerDisk {
+/** Whether the disks of a server on this machine have room for its tables, and for what its settings allow the WAL to grow to. */
+final class ServerDisk {
 
     private static final long MEBIBYTE = 1L << 20;
+    private static final long LEAST_FOR_TABLES = 1L << 30;
 
     /** Both limits are in MiB there. Without a limit for slots, what there is has to do; {@link ServerSettings} says so. */
     private static final String SERVER = """
@@ -41,28 +41,57 @@ public final class ServerDisk {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SERVER)) {
             row.next();
-            Optional<Path> data = dataFolder(row.getLong(1), row.getInt(2));
-            long checkpoint = row.getLong(3) * MEBIBYTE;
-            long kept = row.getLong(4) * MEBIBYTE;
-            if (data.isEmpty()) {
-                notLookedAt("no process on this machine shows the server's data folder."
-                        + " Run this where the server runs, and without a proxy, or check the disk yourself");
-            } else {
-                judge(data.get(), checkpoint, kept);
+            judge(DataFolder.of(row.getLong(1), row.getInt(2)), row.getLong(3) * MEBIBYTE, row.getLong(4) * MEBIBYTE);
+        } catch (FileSystemException e) {
+            notLookedAt("this user cannot read " + e.getFile()
+                    + ", which may be on a disk of its own. Run this as PostgreSQL's system user");
+        } catch (IOException e) {
+            notLookedAt(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The WAL and each tablespace may be a link to another disk, or a mount. */
+    private void judge(Path data, long checkpoint, long kept) throws IOException {
+        Path link = data.resolve("pg_wal");
+        if (!Files.exists(link)) {
+            // Other users cannot enter the folder. The WAL is usually on its disk, so a shortage there is still
+            // reported.
+            long free = Files.getFileStore(data).getUsableSpace();
+            if (free < checkpoint + kept) {
+                judgeWal(data, free, checkpoint, kept);
+            }
+        }
+        Path wal = link.toRealPath();
+        FileStore ofWal = Files.getFileStore(wal);
+        judgeWal(wal, ofWal.getUsableSpace(), checkpoint, kept);
+        Set<FileStore> seen = new HashSet<>(Set.of(ofWal));
+        try (Stream<Path> tablespaces = Files.list(data.resolve("pg_tblspc"))) {
+            for (Path tables : Stream.concat(Stream.of(data), tablespaces).toList()) {
+                FileStore disk = Files.getFileStore(tables);
+                if (seen.add(disk)) {
+                    judgeTables(tables.toRealPath(), disk.getUsableSpace());
+                }
             }
         }
     }
 
-    private void judge(Path data, long checkpoint, long kept) {
-        long free;
-        try {
-            FileStore disk = Files.getFileStore(data);
-            free = disk.getUsableSpace();
-        } catch (IOException e) {
-            notLookedAt("this user can't: " + e);
-            return;
+    private void judgeTables(Path folder, long free) {
+        if (free < LEAST_FOR_TABLES) {
+            add(
+                    Level.WARNING,
+                    "only " + room(folder, free)
+                            + ", and writes fail once that disk is full. Make room, or give it a larger one");
+        } else {
+            add(Level.FINE, room(folder, free));
         }
-        String room = gibibytes(free) + " are free where " + data + " is";
+    }
+
+    private static String room(Path folder, long free) {
+        return gibibytes(free) + " are free where " + folder + " is";
+    }
+
+    private void judgeWal(Path folder, long free, long checkpoint, long kept) {
+        String room = room(folder, free);
         if (free < checkpoint) {
             add(
                     Level.BREAKS_PROMISE,
@@ -89,29 +118,5 @@ public final class ServerDisk {
 
     private static String gibibytes(long bytes) {
         return String.format(Locale.ROOT, "%,.1f GiB", bytes / (double) (1L << 30));
-    }
-
-    /**
-     * A session's process shows the port that it is called from, so no process of the same number on this machine is taken for one
-     * of another machine's. Its parent is the server, started as {@code postgres -D FOLDER}.
-     */
-    public static Optional<Path> dataFolder(long session, int callingPort) {
-        return commandLine(session)
-                .filter(title -> String.join(" ", title).contains("(" + callingPort + ")"))
-                .flatMap(title -> ProcessHandle.of(session).flatMap(ProcessHandle::parent))
-                .flatMap(server -> commandLine(server.pid()))
-                .filter(arguments -> arguments.indexOf("-D") >= 0 && arguments.indexOf("-D") + 1 < arguments.size())
-                .map(arguments -> Path.of(arguments.get(arguments.indexOf("-D") + 1)));
-    }
-
-    /** Empty also where there is no /proc. */
-    private static Optional<List<String>> commandLine(long process) {
-        try {
-            Path file = Path.of("/proc", Long.toString(process), "cmdline");
-            return Optional.of(
-                    List.of(Files.readString(file, StandardCharsets.ISO_8859_1).split("\0")));
-        } catch (IOException gone) {
-            return Optional.empty();
-        }
     }
 }

@@ -68,7 +68,11 @@ final class ServerSettings {
         judgeSpeed(settings, primary);
         if (findings.size() == before) {
             findings.add(new Finding(
-                    Level.FINE, subject, "settings", "timeouts, slots and checkpoints are as they should be"));
+                    Level.FINE,
+                    subject,
+                    "settings",
+                    (config.durability() == Durability.PROVIDER ? "timeouts" : "timeouts, slots")
+                            + " and checkpoints are as they should be"));
         }
     }
 

@@ -38,6 +38,7 @@ final class ShardReplication {
     private final List<ReplicationState> states = new ArrayList<>();
 
     private final Map<HostAndPort, Long> positions = new HashMap<>();
+    private int standbys;
 
     ShardReplication(GridConfig config, ShardConfig shard) {
         this.config = config;
@@ -48,6 +49,8 @@ final class ShardReplication {
     void read(HostAndPort host, Connection connection, boolean primary) throws SQLException {
         if (primary) {
             faultsOfPrimaries.put(host, ShardProbe.faults(connection, config));
+        } else {
+            standbys++;
         }
         if (config.durability() == Durability.STANDBYS) {
             states.add(ReplicationState.read(host, connection));
@@ -80,9 +83,7 @@ final class ShardReplication {
         if (check != null) {
             findings.addAll(check.findings(positions));
         }
-        if (faultsOfPrimaries.isEmpty()
-                && !states.isEmpty()
-                && states.size() == shard.hosts().size()) {
+        if (standbys == shard.hosts().size()) {
             findings.add(new Finding(
                     Level.BREAKS_PROMISE,
                     shard.name(),

@@ -1,10 +1,11 @@
 package io.throughline.admin.move;
 
-import io.throughline.admin.inspection.ServerDisk;
+import io.throughline.admin.inspection.DataFolder;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lets a receiver recover from a move that does not fit on its disk. */
 final class DiskRoom {
@@ -26,16 +27,26 @@ final class DiskRoom {
 
     /** Fails shortly before the disk is full, if the receiver is on this machine. SQL cannot tell the free space of any other. */
     static void requireRoom(Session receiver, long stepBytes) throws SQLException {
-        Optional<File> data = receiver.query(
-                        "SELECT pg_backend_pid(), inet_client_port()",
-                        row -> ServerDisk.dataFolder(row.getLong(1), row.getInt(2)))
-                .get(0)
-                .map(Path::toFile)
-                .filter(folder -> folder.isAbsolute() && folder.getTotalSpace() > 0);
-        long free = data.map(File::getUsableSpace).orElse(Long.MAX_VALUE);
+        long free = receiver.query(
+                        "SELECT pg_backend_pid(), inet_client_port()", row -> freeBytes(row.getLong(1), row.getInt(2)))
+                .get(0);
         if (free < LEAST_FREE_BYTES + STEPS_OF_ROOM * stepBytes) {
             throw new SQLException(
                     receiver.shard() + " has only " + (free >> 20) + " MiB of space left", Retries.DISK_FULL);
+        }
+    }
+
+    private static long freeBytes(long session, int callingPort) {
+        try {
+            Path data = DataFolder.of(session, callingPort);
+            return Stream.of(data, data.resolve("pg_wal"))
+                    .map(Path::toFile)
+                    .filter(folder -> folder.getTotalSpace() > 0)
+                    .mapToLong(File::getUsableSpace)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        } catch (IOException notVisible) {
+            return Long.MAX_VALUE;
         }
     }
 

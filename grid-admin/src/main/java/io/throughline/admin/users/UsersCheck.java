@@ -170,7 +170,12 @@ public final class UsersCheck {
                                         + " Give the grid's users a line with scram-sha-256 in pg_hba.conf, above the line with trust"));
             } catch (SQLException refused) {
                 if (refused.getCause() instanceof IOException) {
-                    break;
+                    return Optional.of(new Finding(
+                                    Finding.Level.FINE,
+                                    where,
+                                    CHECK,
+                                    "a trial login got no answer: " + SqlReason.of(refused))
+                            .withoutCheckOf("whether a server asks users for passwords"));
                 }
             }
         }

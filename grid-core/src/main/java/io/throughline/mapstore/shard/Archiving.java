@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /**
  * Finds out whether a primary archives its WAL. pg_stat_archiver alone does not tell. It counts no failure while the command hangs, and
  * none if the command is not found or is killed, because the archiver process then ends (PostgreSQL's shell_archive.c). The list of
- * waiting files would tell, but it needs pg_monitor, which the members' role does not have.
+ * waiting files would tell, but it needs pg_monitor, which the members' role does not have. A role without pg_read_all_stats
+ * cannot see the archiver process either, so it knows that archiving works only while no completed file waits.
  */
 public final class Archiving {
 
@@ -26,7 +27,7 @@ public final class Archiving {
     private static final Pattern DISCARDS = Pattern.compile("((/usr)?/bin/)?true|:|exit 0|cd \\.|(?i:rem)");
 
     /** This command succeeds without a destination too (CloudNativePG's pkg/management/postgres/archiver), and SQL cannot see which it is. */
-    private static final String OF_CLOUDNATIVE_PG = "/controller/manager wal-archive";
+    static final String OF_CLOUDNATIVE_PG = "/controller/manager wal-archive";
 
     /** The name of a segment is a timeline and the two halves of its number. Other files, such as a backup's label, have a suffix. */
     private static final String FACTS = """
@@ -37,7 +38,11 @@ public final class Archiving {
                    coalesce(last_archived_wal, '') AS last_file,
                    last_archived_time,
                    CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END AS failed_file,
-                   archiver.pid IS NULL AND pg_has_role('pg_read_all_stats', 'usage') AS ended,
+                   pg_has_role('pg_read_all_stats', 'usage') AS sees_archiver,
+                   quote_ident(current_user) AS role,
+                   archiver.pid IS NULL AS ended,
+                   extract(epoch FROM now() - last_archived_time) AS idle_seconds,
+                   pg_size_bytes(current_setting('wal_segment_size')) AS file_bytes,
                    CASE WHEN archiver.wait_event = 'ArchiveCommand'
                         THEN extract(epoch FROM now() - greatest(last_archived_time, archiver.backend_start)) END AS busy_seconds,
                    CASE WHEN last_archived_wal ~ '^[0-9A-F]{24}$'
@@ -95,6 +100,15 @@ public final class Archiving {
         String file = facts.getString("last_file");
         Timestamp time = facts.getTimestamp("last_archived_time");
         String fault = fault(facts);
+        if (fault.isEmpty() && !facts.getBoolean("sees_archiver") && waitingFiles(facts) != 0) {
+            return new WalArchive(
+                    State.UNKNOWN,
+                    file,
+                    time == null ? null : time.toInstant(),
+                    (waitingFiles(facts) > 0 ? "completed WAL waits for the archiver" : "archiving is on")
+                            + ", but the members' role cannot see whether the archiver runs. Run GRANT pg_read_all_stats TO "
+                            + facts.getString("role"));
+        }
         if (fault.isEmpty() && time == null) {
             return WalArchive.unknown("archiving is on, but no WAL file has been completed since the statistics began."
                     + " Set archive_timeout, or run SELECT pg_switch_wal()");
@@ -106,6 +120,12 @@ public final class Archiving {
                 fault.isEmpty() ? "" : fault + MEND_IT);
     }
 
+    /** Returns -1 if the last archived file tells no position. */
+    private static long waitingFiles(ResultSet facts) throws SQLException {
+        long behind = facts.getLong("behind_bytes");
+        return facts.wasNull() ? -1 : Math.max(0, behind) / facts.getLong("file_bytes");
+    }
+
     private static String fault(ResultSet facts) throws SQLException {
         if (facts.getString("command").isEmpty() && !facts.getBoolean("has_library")) {
             return "archive_mode is on, but archive_command is empty";
@@ -113,11 +133,14 @@ public final class Archiving {
         if (facts.getString("failed_file") != null) {
             return "archiving fails for " + facts.getString("failed_file");
         }
-        if (facts.getBoolean("ended")) {
+        if (facts.getBoolean("sees_archiver") && facts.getBoolean("ended")) {
             return "the archiver process has ended, as it does when archive_command is not found or is killed";
         }
         if (facts.getDouble("busy_seconds") > HANGS_AFTER_SECONDS) {
             return "archive_command is running, and has finished no file for minutes. If that stays so, it hangs";
+        }
+        if (waitingFiles(facts) > 0 && facts.getDouble("idle_seconds") > HANGS_AFTER_SECONDS) {
+            return "completed WAL waits, and none has been archived for minutes. If that stays so, the archiver hangs or has ended";
         }
         long behind = facts.getLong("behind_bytes");
         return behind > FAR_BEHIND_BYTES ? "archiving is " + (behind >> 20) + " MiB behind" : "";

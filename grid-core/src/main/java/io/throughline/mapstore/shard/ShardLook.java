@@ -2,6 +2,7 @@ package io.throughline.mapstore.shard;
 
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.BaseBackup;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
@@ -53,12 +54,14 @@ public final class ShardLook {
     private ShardLook() {}
 
     /** @throws SQLException if no primary answers */
-    public static ShardReport of(ShardConfig shard, ShardPool pool, StandbyAddresses addresses, Durability durability)
+    public static ShardReport of(
+            ShardConfig shard, ShardPool pool, StandbyAddresses addresses, BaseBackups backups, Durability durability)
             throws SQLException {
         String primary;
         Optional<List<Receiver>> receivers;
         Map<Integer, Lag> lags;
         WalArchive archive;
+        Optional<BaseBackups.Facts> backup;
         List<Writer> writers;
         try (ShardConnection connection = pool.connect()) {
             Connection jdbc = connection.jdbc();
@@ -69,6 +72,7 @@ public final class ShardLook {
             receivers = receivers(jdbc);
             lags = receivers.orElse(List.of()).isEmpty() ? Map.of() : lags(jdbc);
             archive = Archiving.of(jdbc, durability);
+            backup = durability == Durability.PROVIDER ? Optional.empty() : BaseBackups.read(jdbc);
             // This comes last, because it throws if one of the questions before it failed for a lost connection.
             writers = writers(jdbc);
         }
@@ -86,7 +90,10 @@ public final class ShardLook {
                         .map(ShardLook::otherReceiver)
                         .toList(),
                 writers,
-                archive);
+                archive,
+                durability == Durability.PROVIDER
+                        ? BaseBackup.unknown("the provider takes the backups")
+                        : backups.judge(backup));
     }
 
     /** Returns a primary's physical standbys with their IP addresses. The list is empty for a role that is not in pg_read_all_stats. */

@@ -1,6 +1,7 @@
 package io.throughline.member.console;
 
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.internal.BaseBackup;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.WalArchive;
 import java.sql.SQLException;
@@ -104,6 +105,11 @@ public final class ShardLooks {
 
     public WalArchive archive(String shard) {
         return latest().getOrDefault(shard, Look.NONE).archive();
+    }
+
+    public BaseBackup backup(String shard) {
+        ShardReport report = latest().getOrDefault(shard, Look.NONE).report();
+        return report == null ? BaseBackup.unknown("its primary has not answered") : report.backup();
     }
 
     synchronized Map<String, Look> latest() {

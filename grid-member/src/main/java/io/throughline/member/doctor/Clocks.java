@@ -16,6 +16,14 @@ final class Clocks {
 
     /** @param ahead of any common clock, in milliseconds, by who has it */
     static List<Finding> judge(Map<String, Long> ahead) {
+        if (ahead.size() == 1) {
+            return List.of(new Finding(
+                            Level.FINE,
+                            ahead.keySet().iterator().next(),
+                            "clock",
+                            "no other server or member has told its time")
+                    .withoutCheckOf("the clocks"));
+        }
         List<Long> sorted = ahead.values().stream().sorted().toList();
         return ahead.entrySet().stream()
                 .map(clock -> judge(clock.getKey(), clock.getValue() - sorted.get(sorted.size() / 2)))

@@ -72,22 +72,23 @@ public record Diagnosis(List<Finding> findings) {
                 .distinct()
                 .collect(Collectors.joining("; "));
         return unchecked.isEmpty()
-                ? verdict("All is well.")
-                : verdict("The checks that ran found nothing wrong.") + " This could not be checked: " + unchecked
-                        + ".";
+                ? verdict("All is well.", "No promise is broken", "nothing costs speed.")
+                : verdict(
+                                "The checks that ran found nothing wrong.",
+                                "The checks that ran found no broken promise",
+                                "nothing that was checked costs speed.")
+                        + " This could not be checked: " + unchecked + ".";
     }
 
-    private String verdict(String withoutFaults) {
+    private String verdict(String withoutFaults, String noneBroken, String noneSlow) {
         long broken = count(Level.BREAKS_PROMISE);
         long slow = count(Level.COSTS_SPEED);
         boolean memoryOnly = findings.stream().anyMatch(MemoryOnlyFindings::namesData);
         long warnings = count(Level.WARNING);
         return broken + slow + warnings == 0 && !memoryOnly
                 ? withoutFaults
-                : (broken == 0 ? "No promise is broken" : broken + " to mend, as a promise depends on it") + "; "
-                        + (slow == 0
-                                ? "nothing costs speed."
-                                : slow + " that cost" + (slow == 1 ? "s" : "") + " speed.")
+                : (broken == 0 ? noneBroken : broken + " to mend, as a promise depends on it") + "; "
+                        + (slow == 0 ? noneSlow : slow + " that cost" + (slow == 1 ? "s" : "") + " speed.")
                         + (warnings == 0
                                 ? ""
                                 : warnings == 1 ? " There is 1 warning." : " There are " + warnings + " warnings.")

@@ -49,13 +49,14 @@ final class MemberFindings {
             if (ANSWERING.contains(member.path("state").asText())) {
                 found.judge(member, versions, needed);
             } else if (!member.path("state").asText().equals("gone")) {
-                found.add(
-                        member,
-                        Level.BREAKS_PROMISE,
-                        "answer",
-                        "is in the cluster and tells nothing ("
-                                + member.path("state").asText()
-                                + "): it hangs, or runs without grid-member. Its log says more; where it hangs, end it");
+                found.findings.add(new Finding(
+                                Level.BREAKS_PROMISE,
+                                subject(member.path("address").asText()),
+                                "answer",
+                                "is in the cluster and tells nothing ("
+                                        + member.path("state").asText()
+                                        + "): it hangs, or runs without grid-member. Its log says more; where it hangs, end it")
+                        .withoutCheckOf("a member that did not answer"));
             }
         }
         return found.findings;
@@ -117,7 +118,7 @@ final class MemberFindings {
                         load.entryBytes(),
                         load.heapOfOneMember() >> 20,
                         fits
-                                ? ""
+                                ? ". This is an estimate from the first map's time to live, and --puts names another load"
                                 : ": it evicts entries before they expire, so more gets wait for a shard. Start members with"
                                         + " -Xmx" + (load.heapOfOneMember() >> 20) + "m, or './grid up --heap'"));
     }

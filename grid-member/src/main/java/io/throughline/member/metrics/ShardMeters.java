@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.internal.BaseBackup;
 import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.mapstore.internal.WalArchive.State;
 import java.time.Instant;
@@ -15,8 +16,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
-/** Each shard's replication, archiving and partitions, as this member found them last. */
+/** Each shard's replication, archiving, backups and partitions, as this member found them last. */
 public final class ShardMeters {
 
     /** With two, a shard still takes writes after it has lost one server. */
@@ -33,7 +35,8 @@ public final class ShardMeters {
             Supplier<GridConfig> config,
             ToDoubleFunction<String> partitions,
             Supplier<List<ShardHealth>> latest,
-            Function<String, WalArchive> archives) {
+            Function<String, WalArchive> archives,
+            Function<String, BaseBackup> backups) {
         this.registry = registry;
         this.config = config;
         this.latest = latest;
@@ -61,10 +64,26 @@ public final class ShardMeters {
                 "throughline.shard.archive.failing",
                 "1 if archiving fails",
                 shard -> is(State.FAILING, archives.apply(shard)));
-        gauge("throughline.shard.archive.last.timestamp.seconds", "when the last WAL file was archived", shard -> {
-            Instant at = archives.apply(shard).lastAt();
-            return at == null ? Double.NaN : at.getEpochSecond();
-        });
+        gauge(
+                "throughline.shard.archive.last.timestamp.seconds",
+                "when the last WAL file was archived",
+                shard -> seconds(archives.apply(shard).lastAt()));
+        gauge(
+                "throughline.shard.backup.last.timestamp.seconds",
+                "when the last base backup was completed",
+                shard -> seconds(backups.apply(shard).lastAt()));
+        gauge(
+                "throughline.shard.backup.overdue",
+                "1 if the last base backup is too old or missing",
+                shard -> switch (backups.apply(shard).state()) {
+                    case RECENT -> 0;
+                    case OVERDUE -> 1;
+                    case UNKNOWN -> Double.NaN;
+                });
+    }
+
+    private static double seconds(@Nullable Instant at) {
+        return at == null ? Double.NaN : at.getEpochSecond();
     }
 
     private static double is(State state, WalArchive archive) {

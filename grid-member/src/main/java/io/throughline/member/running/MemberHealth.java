@@ -178,7 +178,8 @@ final class MemberHealth implements AutoCloseable {
                 grid::config,
                 routes::partitionsOn,
                 () -> shards.latest().orElse(List.of()),
-                looks::archive);
+                looks::archive,
+                looks::backup);
         // A scrape waits for no shard, and so shows the answers to the scrape before it.
         beforeScrape = () -> {
             looks.ask();

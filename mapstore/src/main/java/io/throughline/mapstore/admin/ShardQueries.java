@@ -9,6 +9,7 @@ import io.throughline.mapstore.internal.StoredRow;
 import io.throughline.mapstore.routing.LiveRoutes;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.shard.Backoff;
+import io.throughline.mapstore.shard.BaseBackups;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardLook;
 import io.throughline.mapstore.shard.ShardProbe;
@@ -37,6 +38,7 @@ public final class ShardQueries {
     private final MemberTables tables;
     private final ConnectedShards shards;
     private final StandbyAddresses standbyAddresses;
+    private final BaseBackups backups = new BaseBackups();
 
     public ShardQueries(MemberTables tables, ConnectedShards shards) {
         this.config = tables.config();
@@ -51,7 +53,7 @@ public final class ShardQueries {
 
     public ShardReport report(String shard) throws SQLException {
         ShardAccess access = accessTo(shard);
-        return ShardLook.of(access.config(), access.pool(), standbyAddresses, config.durability());
+        return ShardLook.of(access.config(), access.pool(), standbyAddresses, backups, config.durability());
     }
 
     public Optional<StoredRow> row(LiveRoutes routes, int partition, String map, String key, boolean withValue)

@@ -69,6 +69,32 @@ class ArchivingTest {
     }
 
     @Test
+    void a_role_that_cannot_see_the_archiver_trusts_it_only_while_no_file_waits() throws SQLException {
+        server.execute("postgres", "REVOKE pg_read_all_stats FROM members");
+        shows(State.UNKNOWN, "GRANT pg_read_all_stats TO members");
+        completeAFile();
+        shows(State.WORKING, "");
+
+        server.stop();
+        server.configure("archive_command = 'no-such-program %p'");
+        server.startAgain();
+        completeAFile();
+        assertThat(look().state()).isEqualTo(State.UNKNOWN);
+        assertThat(look().reason()).contains("completed WAL waits", "GRANT pg_read_all_stats TO members");
+
+        // This view lets ten minutes pass.
+        server.execute(
+                "postgres",
+                """
+                CREATE VIEW public.pg_stat_archiver AS
+                SELECT last_archived_wal, last_archived_time - interval '10 min' AS last_archived_time, last_failed_wal, last_failed_time
+                FROM pg_catalog.pg_stat_archiver""",
+                "GRANT SELECT ON public.pg_stat_archiver TO members",
+                "ALTER DATABASE postgres SET search_path = public, pg_catalog");
+        shows(State.FAILING, "none has been archived for minutes");
+    }
+
+    @Test
     @Tag("soak")
     void a_command_that_hangs_is_noticed_by_the_wal_that_piles_up() {
         completeAFile();
