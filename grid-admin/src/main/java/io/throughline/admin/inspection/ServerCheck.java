@@ -131,7 +131,7 @@ public final class ServerCheck {
 
     /** Returns why a member would refuse to start, or leave a map out of service. What its migration would create is not missed. */
     public static List<String> obstaclesToStart(GridConfig file) {
-        GridConfig config = new StoredShards(file).configToCheck();
+        GridConfig config = new StoredShards(file).configToStart();
         try {
             SchemaCheck.connector(config, Duration.ZERO).open(config.shards()).close();
         } catch (StartRefusedException unreachable) {
