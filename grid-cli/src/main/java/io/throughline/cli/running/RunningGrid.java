@@ -196,6 +196,11 @@ public final class RunningGrid {
 
     /** Like {@link #map}, but asks no shard. */
     public GridMapConfig declared(String name) {
+        return declared(config, name);
+    }
+
+    /** @throws CommandFailed if the file declares no such map */
+    public static GridMapConfig declared(GridConfig config, String name) {
         return config.map(name)
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.USAGE,

@@ -32,13 +32,14 @@ public final class ShardWarnings {
 
     /** @throws CommandFailed if the shard's record contradicts the file */
     public static Optional<String> ofInterceptors(GridConfig config, GridMapConfig map) {
+        return askAny(config, config.shardsOf(map), primary -> ofInterceptors(primary, map));
+    }
+
+    public static Optional<String> ofInterceptors(Connection server, GridMapConfig map) throws SQLException {
         String warning = "warning: map '" + map.name() + "' has an interceptor. An export holds the values that it has"
                 + " already changed, and an import passes values through it again. Remove the interceptor while you"
                 + " import an export.";
-        return askAny(
-                config,
-                config.shardsOf(map),
-                primary -> new InterceptorMarks().has(primary, map.name()) ? Optional.of(warning) : Optional.empty());
+        return new InterceptorMarks().has(server, map.name()) ? Optional.of(warning) : Optional.empty();
     }
 
     /**
@@ -47,13 +48,14 @@ public final class ShardWarnings {
      * @throws CommandFailed if the shard's record contradicts the file
      */
     public static Optional<String> ofUndeclaredTables(GridConfig config) {
-        return askAny(
-                config,
-                config.shards(),
-                primary -> otherSchemas(primary, config)
-                        .map(schemas -> "warning: the maps in these schemas are left out, because " + config.file()
-                                + " does not declare them: " + schemas
-                                + ". Use the members' file if they are in use."));
+        return askAny(config, config.shards(), primary -> ofUndeclaredTables(primary, config));
+    }
+
+    public static Optional<String> ofUndeclaredTables(Connection server, GridConfig config) throws SQLException {
+        return otherSchemas(server, config)
+                .map(schemas -> "warning: the maps in these schemas are left out, because " + config.file()
+                        + " does not declare them: " + schemas
+                        + ". Use the members' file if they are in use.");
     }
 
     private static Optional<String> otherSchemas(Connection primary, GridConfig config) throws SQLException {

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -19,7 +20,13 @@ public final class StoredSchemas {
 
     private static final int ANSWER_SECONDS = 30;
 
-    private final Supplier<GridConfig> current;
+    /** Reads the stored schemas, and passes each of them on. */
+    @FunctionalInterface
+    public interface Origin {
+        void read(Consumer<CompactSchema> found) throws SQLException;
+    }
+
+    private final Origin origin;
     private final Map<Long, CompactSchema> schemas = new LinkedHashMap<>();
 
     public StoredSchemas(GridConfig config) {
@@ -28,22 +35,33 @@ public final class StoredSchemas {
 
     /** @param current gives the shards of the moment */
     public StoredSchemas(Supplier<GridConfig> current) {
-        this.current = current;
+        this(found -> readShards(current.get(), found));
     }
 
-    /**
-     * Adds the schemas that were stored since the last call. It asks every shard, because a member accepts objects as soon as one shard
-     * has their schema. A damaged schema is left out, as members do.
-     */
-    public void refresh() throws SQLException {
-        GridConfig config = current.get();
+    private StoredSchemas(Origin origin) {
+        this.origin = origin;
+    }
+
+    public static StoredSchemas from(Origin origin) {
+        return new StoredSchemas(origin);
+    }
+
+    /** Asks every shard, because a member accepts objects as soon as one shard has their schema. */
+    private static void readShards(GridConfig config, Consumer<CompactSchema> found) throws SQLException {
         for (ShardConfig shard : config.shards()) {
             try (Connection connection = NodeConnections.of(config).primary(shard, ANSWER_SECONDS)) {
-                SchemaRows.read(connection).stream()
-                        .filter(Serialization::isIntact)
-                        .forEach(this::add);
+                SchemaRows.read(connection).forEach(found);
             }
         }
+    }
+
+    /** Adds the schemas that were stored since the last call. A damaged schema is left out, as members do. */
+    public void refresh() throws SQLException {
+        origin.read(schema -> {
+            if (Serialization.isIntact(schema)) {
+                add(schema);
+            }
+        });
     }
 
     private synchronized void add(CompactSchema schema) {

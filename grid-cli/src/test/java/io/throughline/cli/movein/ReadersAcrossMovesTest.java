@@ -18,6 +18,8 @@ import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.exporting.ExportJob;
+import io.throughline.cli.transfer.exporting.KeyChoice;
+import io.throughline.cli.transfer.exporting.LiveShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -205,10 +207,12 @@ class ReadersAcrossMovesTest {
     }
 
     private ExportJob export(String map, Path file, Consumer<String> say) {
+        Table table = Tables.of(config.map(map).orElseThrow());
         return new ExportJob(
                 file,
-                config,
-                config.map(map).orElseThrow(),
+                new LiveShards(config),
+                table,
+                KeyChoice.of(table, config.partitions(), List.of(), List.of(), Set.of()),
                 new ExportJob.Options(FileFormat.NDJSON, 1, false),
                 say,
                 ProgressLine.onStandardError());

@@ -25,7 +25,10 @@ public final class MapList {
 
     /** Prints one name on each line. A script may export what it reads here, so an incomplete list is an error. */
     public static void print(RunningGrid grid, Screen screen, JsonOption json) {
-        ExistingMaps existing = ExistingMaps.find(grid.config(), PATIENCE);
+        print(ExistingMaps.find(grid.config(), PATIENCE), screen, json);
+    }
+
+    public static void print(ExistingMaps existing, Screen screen, JsonOption json) {
         existing.unread().forEach((shard, reason) -> {
             throw new CommandFailed(ExitCode.FAILED, "The maps on " + shard + " cannot be listed: " + reason);
         });

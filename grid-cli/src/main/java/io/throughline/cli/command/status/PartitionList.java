@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Partitions as people name them: {@code 0-9,73}. */
-final class PartitionList {
+public final class PartitionList {
 
     private static final Pattern PART = Pattern.compile("(?<from>\\d{1,5})(-(?<to>\\d{1,5}))?");
 
@@ -20,7 +20,7 @@ final class PartitionList {
      *
      * @throws CommandFailed if it is no such list, or the grid hasn't so many partitions
      */
-    static Set<Integer> parse(String text, int count) {
+    public static Set<Integer> parse(String text, int count) {
         Set<Integer> partitions = new TreeSet<>();
         if (!text.isBlank()) {
             for (String part : text.split(",", -1)) {

@@ -1,6 +1,7 @@
 package io.throughline.cli.command.transfer;
 
 import io.throughline.cli.command.status.MapList;
+import io.throughline.cli.command.status.PartitionList;
 import io.throughline.cli.options.GridAccessOptions;
 import io.throughline.cli.options.JsonOption;
 import io.throughline.cli.running.RunningGrid;
@@ -12,11 +13,20 @@ import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.exporting.ExportJob;
+import io.throughline.cli.transfer.exporting.ExportSource;
+import io.throughline.cli.transfer.exporting.KeyChoice;
+import io.throughline.cli.transfer.exporting.LiveShards;
+import io.throughline.cli.transfer.exporting.RestoredCopy;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.json.Json;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -32,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Writes all entries of a map to a file that 'import' can read.",
+            "Writes the entries of a map to a file that 'import' can read.",
             "It reads the shards directly, one key range at a time, so the file is not a snapshot of one"
                     + " moment. A file name that ends in .gz selects gzip.",
             "CSV keeps every value exactly. To open the file in a spreadsheet, use --format spreadsheet,"
@@ -50,7 +60,8 @@ import picocli.CommandLine.Spec;
             "  ./grid export kv kv.ndjson",
             "  ./grid export documents documents.csv",
             "  ./grid export kv kv.ndjson.gz",
-            "  ./grid export kv for-excel.csv --format spreadsheet"
+            "  ./grid export kv for-excel.csv --format spreadsheet",
+            "  ./grid export kv rows.ndjson --from 10.0.0.1:5544 --key-prefix order:"
         })
 public final class ExportCommand implements Callable<Integer> {
 
@@ -95,6 +106,27 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(names = "--list", description = "Print the name of each map that exists, and export nothing.")
     private boolean list;
 
+    @Option(
+            names = "--from",
+            paramLabel = "HOST:PORT",
+            description = "Read this restored copy of one shard instead of the grid, with the grid's login and TLS.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Export this key, and exit with 1 if it has no entry. Can be repeated.")
+    private List<String> keys = new ArrayList<>();
+
+    @Option(
+            names = "--key-prefix",
+            paramLabel = "TEXT",
+            description = "Export the keys that begin with this text, as the file spells them. Can be repeated.")
+    private List<String> prefixes = new ArrayList<>();
+
+    @Option(names = "--partitions", paramLabel = "LIST", description = "Export only these partitions, such as 0-9,73.")
+    private @Nullable String partitions;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -105,26 +137,69 @@ public final class ExportCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Give either MAP and FILE, or --list to see the maps.");
         }
         if (list) {
-            RunningGrid running = grid.running();
-            running.require(Right.READ, running.config().patterns().declarations());
-            ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(screen::sayRaw);
-            MapList.print(running, screen, json);
+            printMaps(screen);
             return ExitCode.DONE.status();
         }
         FileFormat wanted = Transfers.format(format, file, spec);
         if (ranges < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--ranges must be 1 or more.");
         }
+        // An unset variable in a script must not choose all keys, because their import would overwrite newer values.
+        if (prefixes.contains("") || (partitions != null && partitions.isBlank())) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--key-prefix or --partitions is empty. Leave it out to export all keys.");
+        }
+        ExportJob.Options options = new ExportJob.Options(wanted, ranges, restart);
+        if (from != null) {
+            HostAndPort address = address(from);
+            GridConfig config = fileAlone();
+            RestoredCopy copy = RestoredCopy.at(address, config);
+            Table table = copy.table(RunningGrid.declared(config, map), screen::sayRaw);
+            return export(copy, table, copy.narrow(table, choice(table, config), screen::sayRaw), options, screen);
+        }
         RunningGrid running = grid.running();
         running.require(Right.READ, List.of(running.declared(map)));
         ShardWarnings.ofInterceptors(running.config(), running.map(map)).ifPresent(screen::sayRaw);
-        ExportJob job = new ExportJob(
-                file,
-                running.config(),
-                MapList.existing(running, map),
-                new ExportJob.Options(wanted, ranges, restart),
-                screen::sayRaw,
-                ProgressLine.onStandardError());
+        Table table = Tables.of(MapList.existing(running, map));
+        return export(new LiveShards(running.config()), table, choice(table, running.config()), options, screen);
+    }
+
+    private void printMaps(Screen screen) {
+        if (!keys.isEmpty() || !prefixes.isEmpty() || partitions != null) {
+            throw new CommandFailed(ExitCode.USAGE, "--list takes no --key, --key-prefix or --partitions.");
+        }
+        if (from != null) {
+            MapList.print(RestoredCopy.at(address(from), fileAlone()).maps(screen::sayRaw), screen, json);
+            return;
+        }
+        RunningGrid running = grid.running();
+        running.require(Right.READ, running.config().patterns().declarations());
+        ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(screen::sayRaw);
+        MapList.print(running, screen, json);
+    }
+
+    /** A {@link RunningGrid} would ask the live shards, and refuse a grid that is stopped. */
+    private GridConfig fileAlone() {
+        return grid.caller().config(grid.folder().source().throughlineYaml());
+    }
+
+    private static HostAndPort address(String text) {
+        try {
+            return HostAndPort.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "--from " + e.getMessage() + ".", e);
+        }
+    }
+
+    private KeyChoice choice(Table table, GridConfig config) {
+        int count = config.partitions();
+        return KeyChoice.of(
+                table, count, keys, prefixes, PartitionList.parse(partitions == null ? "" : partitions, count));
+    }
+
+    private int export(ExportSource source, Table table, KeyChoice choice, ExportJob.Options options, Screen screen) {
+        ExportJob job =
+                new ExportJob(file, source, table, choice, options, screen::sayRaw, ProgressLine.onStandardError());
         if (Transfers.isStandard(file)) {
             screen.sayRaw(text(job.toStream(new FileOutputStream(FileDescriptor.out))));
         } else if (json.wanted()) {
@@ -137,7 +212,12 @@ public final class ExportCommand implements Callable<Integer> {
         } else {
             screen.print(text(job.toFile()));
         }
-        return ExitCode.DONE.status();
+        choice.absentPrefixes()
+                .forEach(prefix -> screen.sayRaw("warning: no exported key begins with '" + prefix + "'."));
+        choice.absentKeys()
+                .forEach(key ->
+                        screen.sayRaw("The file lacks the key '" + key + "', which has no entry or has expired."));
+        return (choice.absentKeys().isEmpty() ? ExitCode.DONE : ExitCode.NO).status();
     }
 
     private static String text(ExportJob.Report report) {

@@ -1,7 +1,6 @@
 package io.throughline.cli.transfer.exporting;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.cli.terminal.CommandFailed;
@@ -19,21 +18,18 @@ import io.throughline.cli.transfer.csv.CsvWriter;
 import io.throughline.cli.transfer.csv.FormulaWarning;
 import io.throughline.cli.transfer.csv.SpreadsheetWriter;
 import io.throughline.cli.transfer.ndjson.NdjsonWriter;
-import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +42,6 @@ import java.util.function.Consumer;
  */
 public final class ExportJob {
 
-    private static final int ANSWER_SECONDS = 30;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     /**
      * A reader holds one row at a time, but in several forms: as it arrived, decoded, escaped, and in its block. This is the
      * heap that it is allowed for each byte of the largest value.
@@ -60,7 +53,8 @@ public final class ExportJob {
 
     private final GridMapConfig map;
     private final Options options;
-    private final KnownRoutes routes;
+    private final ExportSource source;
+    private final KeyChoice choice;
     private final Table table;
     private final Checkpoint checkpoint;
     private final Consumer<String> say;
@@ -77,18 +71,20 @@ public final class ExportJob {
 
     public ExportJob(
             Path file,
-            GridConfig config,
-            GridMapConfig map,
+            ExportSource source,
+            Table table,
+            KeyChoice choice,
             Options options,
             Consumer<String> say,
             ProgressLine progress) {
         this.file = file;
         this.gzip = Compression.isGzipName(file.toString());
 
-        this.map = map;
+        this.map = table.config();
         this.options = options;
-        this.routes = new KnownRoutes(config, PATIENCE);
-        this.table = Tables.of(map);
+        this.source = source;
+        this.choice = choice;
+        this.table = table;
         this.checkpoint = Checkpoint.of(file);
         this.say = say;
         this.progress = progress;
@@ -131,7 +127,7 @@ public final class ExportJob {
         try (ExportFile output = opened) {
             EntryWriter writer =
                     writer(options.format(), table.keyType(), table.valueType(), TimeColumns.of(table), say);
-            StoredSchemas schemas = new StoredSchemas(routes::config);
+            StoredSchemas schemas = source.schemas();
             if (start.bytes() == 0) {
                 output.write(writer.header());
             }
@@ -143,7 +139,8 @@ public final class ExportJob {
                     progress);
             run.run(
                     readersAtOnce(),
-                    (number, from) -> new RangeReader(table, schemas, routes, writer, run.blocks(), number, from));
+                    (number, from) ->
+                            new RangeReader(table, schemas, source, choice, writer, run.blocks(), number, from));
             long bytes = output.flushed();
             if (resumable) {
                 checkpoint.delete();
@@ -166,10 +163,14 @@ public final class ExportJob {
 
     /**
      * Earlier versions wrote plain text under any name, and gzip must not be appended to that. Nor must rows with an expiry time be
-     * appended below a header without that column.
+     * appended below a header without that column, or rows of one moment or choice to those of another.
      */
     private String formatOfCheckpoint() {
-        return options.format().name() + (map.rowsExpire() ? " with expiry times" : "") + (gzip ? " in gzip" : "");
+        return options.format().name()
+                + (map.rowsExpire() ? " with expiry times" : "")
+                + (gzip ? " in gzip" : "")
+                + choice.inCheckpoint()
+                + source.inCheckpoint();
     }
 
     private Optional<ExportCheckpoint> earlier() throws IOException {
@@ -204,10 +205,14 @@ public final class ExportJob {
                             + " has changed since its export was broken off, within what had been exported. Give --restart to"
                             + " export all of it anew, in place of the file.");
         }
+        if (choice.namesKeys()) {
+            say.accept("beginning anew, because the checkpoint does not tell which of the chosen keys were found");
+            return Optional.empty();
+        }
         List<RangeProgress> ranges = found.ranges().stream()
                 .map(range -> new RangeProgress(withPartitions(range.range()), range.last(), range.done()))
                 .toList();
-        routes.shares(table, null).forEach(share -> requireCovered(ranges, share));
+        source.shares(table, choice.partitions()).forEach(share -> requireCovered(ranges, share));
         say.accept(
                 "going on behind " + found.entries() + " entries (" + checkpoint.file() + "; --restart begins anew)");
         return Optional.of(new ExportCheckpoint(
@@ -216,7 +221,7 @@ public final class ExportJob {
 
     /** Earlier versions noted only the shard, which is enough until it takes part in a move. */
     private KeyRange withPartitions(KeyRange range) {
-        Placement placement = routes.placement();
+        Placement placement = source.placement();
         boolean known = placement.has(range.shard()) || placement.removed().contains(range.shard());
         if (known
                 && !range.partitions().isEmpty()
@@ -225,7 +230,7 @@ public final class ExportJob {
                                 && partition < placement.shardMap().partitionCount())) {
             return range;
         }
-        return routes.shares(table, null).stream()
+        return source.shares(table, choice.partitions()).stream()
                 .filter(share -> range.partitions().isEmpty() && share.shard().equals(range.shard()))
                 .filter(share ->
                         !share.movable() || !share.placement().changedIn().containsKey(share.shard()))
@@ -258,7 +263,7 @@ public final class ExportJob {
     }
 
     private ExportCheckpoint start() {
-        List<RangeProgress> ranges = routes.read(table, null, this::rangesOf).stream()
+        List<RangeProgress> ranges = source.read(table, choice.partitions(), this::rangesOf).stream()
                 .flatMap(List::stream)
                 .map(RangeProgress::none)
                 .toList();
@@ -266,7 +271,7 @@ public final class ExportJob {
     }
 
     private List<KeyRange> rangesOf(Share share) throws SQLException {
-        try (Connection connection = routes.primary(share, ANSWER_SECONDS)) {
+        try (Connection connection = source.connect(share)) {
             ShardExpiry.check(connection, table);
             long rows = table.estimatedRows(connection);
             return KeyRange.split(

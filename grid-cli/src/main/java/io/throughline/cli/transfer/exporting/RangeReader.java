@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class RangeReader implements Table.Export.EntryConsumer {
 
     private static final int BLOCK_CHARS = 1 << 17;
-    private static final int ANSWER_SECONDS = 30;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final Table table;
     private final StoredSchemas schemas;
-    private final KnownRoutes routes;
+    private final ExportSource source;
+    private final KeyChoice choice;
     private final EntryWriter writer;
     private final BlockingQueue<Block> blocks;
     private final int number;
@@ -46,14 +46,16 @@ final class RangeReader implements Table.Export.EntryConsumer {
     RangeReader(
             Table table,
             StoredSchemas schemas,
-            KnownRoutes routes,
+            ExportSource source,
+            KeyChoice choice,
             EntryWriter writer,
             BlockingQueue<Block> blocks,
             int number,
             RangeProgress from) {
         this.table = table;
         this.schemas = schemas;
-        this.routes = routes;
+        this.source = source;
+        this.choice = choice;
         this.writer = writer;
         this.blocks = blocks;
         this.number = number;
@@ -65,7 +67,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
     void run() throws SQLException, InterruptedException {
         patientUntil = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
-            List<Share> shares = routes.shares(table, range.partitions());
+            List<Share> shares = source.shares(table, range.partitions());
             if (shares.size() > 1) {
                 flush(
                         true,
@@ -83,14 +85,14 @@ final class RangeReader implements Table.Export.EntryConsumer {
 
     private boolean readsToEnd(Share current) throws SQLException, InterruptedException {
         share = current;
-        try (Connection connection = routes.primary(current, ANSWER_SECONDS)) {
+        try (Connection connection = source.connect(current)) {
             ShardExpiry.check(connection, table);
             schemasAreDue = table.config().isSerialized();
             current.begin(connection);
             table.export().read(connection, new Table.Range(last, range.to()), this);
             return true;
         } catch (SQLException e) {
-            if (routes.follow(current, e)) {
+            if (source.follow(current, e)) {
                 patientUntil = System.nanoTime() + PATIENCE.toNanos();
             } else if (System.nanoTime() - patientUntil > 0) {
                 throw e;
@@ -102,20 +104,26 @@ final class RangeReader implements Table.Export.EntryConsumer {
     }
 
     private boolean isWanted(Key key) {
-        return KnownRoutes.includes(Objects.requireNonNull(share), table, key);
+        return KnownRoutes.includes(Objects.requireNonNull(share), table, key) && choice.takes(key);
     }
 
     @Override
     public void entry(Key key, Object value, EntryEnd end) throws SQLException, InterruptedException {
-        if (!isWanted(key)) {
-            return;
+        if (isWanted(key)) {
+            write(key, value, end);
+        } else {
+            last = key.text();
         }
+        patientUntil = System.nanoTime() + PATIENCE.toNanos();
+    }
+
+    private void write(Key key, Object value, EntryEnd end) throws SQLException, InterruptedException {
         if (schemasAreDue) {
             schemas.refresh(); // only now is it certain that the query has begun; see ExportedSchemas
             schemasAreDue = false;
         }
         if (!schemas.missingFor(key.toObject(), value).isEmpty()) {
-            throw unreadable(key, "no shard has its Compact schema");
+            throw unreadable(key, "its Compact schema is missing");
         }
         String printedKey = key.text();
         text.append(writer.entry(printedKey, table.valueType().print(value), end));
@@ -124,7 +132,6 @@ final class RangeReader implements Table.Export.EntryConsumer {
         if (text.length() >= BLOCK_CHARS) {
             flush(false, List.of());
         }
-        patientUntil = System.nanoTime() + PATIENCE.toNanos();
     }
 
     @Override
@@ -139,8 +146,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
                 ExitCode.FAILED,
                 "The export is incomplete, because the key '" + key.text() + "' on "
                         + Objects.requireNonNull(share).shard()
-                        + " cannot be read: " + fault + ". Put the key again, or remove it. './grid audit --map "
-                        + table.map() + "' lists all such keys.");
+                        + " cannot be read: " + fault + ". " + source.adviceOnDamage(table));
     }
 
     private void flush(boolean ended, List<KeyRange> successors) throws InterruptedException {

@@ -67,6 +67,6 @@ class ExportRunTest {
     @SuppressWarnings("NullAway")
     private static RangeReader withoutConnections(ExportRun run, KeyRange range) {
         return new RangeReader(
-                null, null, null, new CsvWriter(TimeColumns.NONE), run.blocks(), 0, RangeProgress.none(range));
+                null, null, null, null, new CsvWriter(TimeColumns.NONE), run.blocks(), 0, RangeProgress.none(range));
     }
 }
