@@ -221,6 +221,7 @@ class ShardChangesTest {
     }
 
     @Test
+    @Tag("soak")
     void a_removal_outranks_what_the_lost_shard_has_decided_unseen() throws Throwable {
         GridConfig config = withEmptySecondShard();
         drain(config, "one");

@@ -73,7 +73,10 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
                         String.valueOf(e.getMessage()).lines().findFirst().orElse("no answer"));
             }
         });
-        if (unread.isEmpty() && covered.size() < config.partitions()) {
+        if (covered.size() == config.partitions()) {
+            // A shard without partitions hides no map.
+            unread.clear();
+        } else if (unread.isEmpty()) {
             unread.put(RECEIVER, "it has not taken over its partitions yet");
         }
         return new ExistingMaps(config.maps(), new TreeMap<>(unread)).and(names, config);

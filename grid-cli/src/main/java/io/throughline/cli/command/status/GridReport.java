@@ -49,7 +49,11 @@ record GridReport(
     boolean ready() {
         return (supervision == null || supervision.phase() == GridState.Phase.RUNNING)
                 && members.stream().allMatch(member -> member.state().ready())
-                && shards.stream().allMatch(shard -> shard.writable() && shard.primaries() == 1);
+                && shardsInUse().stream().allMatch(shard -> shard.writable() && shard.primaries() == 1);
+    }
+
+    List<ShardStatus> shardsInUse() {
+        return shards.stream().filter(ShardStatus::inUse).toList();
     }
 
     /** Whether a member says that it can write to this shard, whatever this command sees of it. */

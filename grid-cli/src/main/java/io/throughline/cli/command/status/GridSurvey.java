@@ -20,12 +20,14 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.inventory.Inventory;
+import io.throughline.mapstore.routing.Placement;
 import io.throughline.member.pages.MemberPages;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Asks a grid's members and servers for what {@code status} reports. Stateless. */
 public final class GridSurvey {
@@ -35,8 +37,13 @@ public final class GridSurvey {
     static GridReport of(GridSource source, Caller caller) {
         Path settings = source.throughlineYaml();
         GridConfig config;
+        Predicate<String> inUse;
         try {
-            config = source.isStopped() ? caller.config(settings) : ShardSearch.current(caller.config(settings));
+            GridConfig file = caller.config(settings);
+            Placement routes =
+                    source.isStopped() ? null : ShardSearch.routes(file).orElse(null);
+            config = routes == null ? file : file.withShards(routes.shardsFor(file));
+            inUse = shard -> routes == null || routes.uses(shard, file);
         } catch (CommandFailed unusable) {
             if (source.isStopped()) {
                 return stoppedWithoutConfig(source, settings);
@@ -63,7 +70,7 @@ public final class GridSurvey {
                     source.supervision().orElse(null),
                     config.durability(),
                     asked,
-                    shards(source, config, config.shards(), metrics),
+                    shards(source, config, config.shards(), metrics, inUse),
                     source.adviceWithoutMembers(),
                     source.isStopped() ? ExistingMaps.declaredIn(config) : ExistingMaps.find(config, Duration.ZERO),
                     source.isStopped() ? Inventory.of(List.of()) : members.memoryOnly(servingFirst));
@@ -106,11 +113,16 @@ public final class GridSurvey {
 
     /** @param metrics each member's, for what it has read from standbys */
     public static ShardStatus shard(RunningGrid grid, ShardConfig shard, List<String> metrics) {
-        return shards(grid.source(), grid.config(), List.of(shard), metrics).get(0);
+        return shards(grid.source(), grid.config(), List.of(shard), metrics, name -> true)
+                .get(0);
     }
 
     private static List<ShardStatus> shards(
-            GridSource source, GridConfig config, List<ShardConfig> shards, List<String> metrics) {
+            GridSource source,
+            GridConfig config,
+            List<ShardConfig> shards,
+            List<String> metrics,
+            Predicate<String> inUse) {
         List<ShardNode> all =
                 shards.stream().flatMap(shard -> source.nodes(shard).stream()).toList();
         List<NodeState> states =
@@ -123,7 +135,8 @@ public final class GridSurvey {
                                 .filter(state -> state.node().name().startsWith(shard.name() + "/"))
                                 .toList(),
                         config.acknowledgesDegraded(),
-                        withLoads ? ShardLoads.of(shard.name(), metrics) : null))
+                        withLoads ? ShardLoads.of(shard.name(), metrics) : null,
+                        inUse.test(shard.name())))
                 .toList();
     }
 }

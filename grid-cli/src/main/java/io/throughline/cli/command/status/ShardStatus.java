@@ -1,5 +1,6 @@
 package io.throughline.cli.command.status;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.cli.client.ShardLoads;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.NodeState.Role;
@@ -15,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param acknowledgesAlone whether a write is acknowledged although no standby has it ({@code write.on-degraded: warn})
  * @param loads null where members read from primaries only
+ * @param inUse false if it has neither partitions nor a user's table, so that no write needs it
  */
 public record ShardStatus(
         String name,
         List<NodeState> nodes,
         boolean acknowledgesAlone,
-        @Nullable ShardLoads loads) {
+        @Nullable ShardLoads loads,
+        boolean inUse) {
 
     Optional<NodeState> primary() {
         return nodes.stream().filter(node -> node.role() == Role.PRIMARY).findFirst();
@@ -47,9 +50,15 @@ public record ShardStatus(
 
     /** What is wrong although writes are taken and safe. */
     List<Finding> warnings() {
-        return findings()
-                .filter(finding -> finding.level() == Finding.Level.COSTS_SPEED)
-                .toList();
+        if (!inUse && primary().isEmpty()) {
+            return List.of(new Finding(
+                    Finding.Level.COSTS_SPEED,
+                    name,
+                    "answer",
+                    "no primary answers. " + CurrentShards.adviceOnLost(name)));
+        }
+        Stream<Finding> slow = findings().filter(finding -> finding.level() == Finding.Level.COSTS_SPEED);
+        return (inUse ? slow : Stream.concat(obstacles().stream(), slow)).toList();
     }
 
     private Stream<Finding> broken() {

@@ -23,7 +23,7 @@ record WriteSafety(boolean safe, boolean taken, boolean checked, String verdict,
         }
         List<String> unsafe = dangers(report);
         List<String> waiting = obstacles(report);
-        List<String> hidden = report.shards().stream()
+        List<String> hidden = report.shardsInUse().stream()
                 .filter(shard -> isHidden(report, shard))
                 .map(WriteSafety::whyHidden)
                 .toList();
@@ -31,7 +31,7 @@ record WriteSafety(boolean safe, boolean taken, boolean checked, String verdict,
                 report.members().stream().anyMatch(member -> member.state().serves());
         boolean taken = served
                 && waiting.isEmpty()
-                && report.shards().stream().allMatch(shard -> shard.writable() || report.membersWriteTo(shard));
+                && report.shardsInUse().stream().allMatch(shard -> shard.writable() || report.membersWriteTo(shard));
         boolean checked = hidden.isEmpty() && !report.unreachable();
         if (!unsafe.isEmpty()) {
             String reason = sentences(List.of(unsafe, waiting, hidden)) + " './grid doctor' says more.";
@@ -90,7 +90,7 @@ record WriteSafety(boolean safe, boolean taken, boolean checked, String verdict,
 
     private static List<String> obstacles(GridReport report) {
         List<String> waiting = new ArrayList<>();
-        for (ShardStatus shard : report.shards()) {
+        for (ShardStatus shard : report.shardsInUse()) {
             if (shard.primary().isEmpty() && !isHidden(report, shard)) {
                 waiting.add(shard.name() + " has no primary"
                         + (isLocal(shard) ? "" : ". Start it again, or let a standby take over"));

@@ -26,18 +26,22 @@ class WriteSafetyTest {
     private static final ShardNode NODE = new ShardNode("shard-1/node-1", new HostAndPort("127.0.0.1", 1), true, 1);
 
     private static WriteSafety of(boolean acknowledgesAlone, MemberHealth member, NodeState... nodes) {
-        return new GridReport(
-                        Path.of(".grid"),
-                        Path.of("throughline.yaml"),
-                        new Supervision(Phase.RUNNING, 1),
-                        Durability.STANDBYS,
-                        List.of(new GridReport.Member(
-                                new Members.Member("member-1", "127.0.0.1:5701", "", 1, null, ""), member)),
-                        List.of(new ShardStatus("shard-1", List.of(nodes), acknowledgesAlone, null)),
-                        "",
-                        new ExistingMaps(List.of(), Map.of()),
-                        Inventory.of(List.of()))
+        return report(member, new ShardStatus("shard-1", List.of(nodes), acknowledgesAlone, null, true))
                 .safety();
+    }
+
+    private static GridReport report(MemberHealth member, ShardStatus... shards) {
+        return new GridReport(
+                Path.of(".grid"),
+                Path.of("throughline.yaml"),
+                new Supervision(Phase.RUNNING, 1),
+                Durability.STANDBYS,
+                List.of(new GridReport.Member(
+                        new Members.Member("member-1", "127.0.0.1:5701", "", 1, null, ""), member)),
+                List.of(shards),
+                "",
+                new ExistingMaps(List.of(), Map.of()),
+                Inventory.of(List.of()));
     }
 
     private static NodeState primary(String... faults) {
@@ -71,6 +75,16 @@ class WriteSafetyTest {
     @Test
     void a_shard_without_a_primary_is_named() {
         assertThat(of(false, WELL, NodeState.standby(NODE, "", false)).reason()).startsWith("shard-1 has no primary.");
+    }
+
+    @Test
+    void a_lost_shard_without_partitions_is_only_a_warning() {
+        ShardStatus lost = new ShardStatus("shard-2", List.of(NodeState.stopped(NODE)), false, null, false);
+        GridReport report = report(WELL, new ShardStatus("shard-1", List.of(primary()), false, null, true), lost);
+
+        assertThat(report.ready()).isTrue();
+        assertThat(report.safety().taken()).isTrue();
+        assertThat(lost.warnings().get(0).text()).contains("shards remove shard-2");
     }
 
     @Test
