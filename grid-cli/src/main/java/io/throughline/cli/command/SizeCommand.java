@@ -7,6 +7,7 @@ import io.throughline.cli.sizing.TimeSpan;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.json.Json;
 import io.throughline.member.doctor.CacheSize;
 import java.util.Locale;
@@ -201,7 +202,7 @@ final class SizeCommand implements Callable<Integer> {
                     new ByteCount(kept.bytes()).toString(),
                     new ByteCount(kept.entryBytes()) + " each, without backup replicas or headroom");
         }
-        row(screen, "cache.large", total.toString(), "over all members");
+        row(screen, "all members", total.toString(), "of entries and their backup replicas");
         row(
                 screen,
                 "a member",
@@ -211,9 +212,9 @@ final class SizeCommand implements Callable<Integer> {
                 screen,
                 "its heap",
                 "@|bold " + (kept.heapOfOneMember() >> 20) + "m|@",
-                "as in -Xmx and './grid up --heap': "
-                        + (kept.entries() > 0 ? "entries with keep-for take at most a third" : "entries take 60 %")
-                        + " of it, one member may be lost");
+                "as in -Xmx and './grid up --heap': entries take up to "
+                        + Math.round(100 * HeapLimits.PLANNED_SHARE_OF_ENTRIES)
+                        + " % of it, even if one member is lost");
     }
 
     private static void row(Screen screen, String name, String value, String meaning) {

@@ -1,5 +1,6 @@
 package io.throughline.cli.sizing;
 
+import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.member.doctor.CacheSize;
 
 /**
@@ -15,11 +16,8 @@ public record KeptSize(CacheSize recent, long entries, boolean preloaded) {
     /** A kept entry has two more longs: when it was last used, and when its store began. */
     private static final int EXTRA_BYTES = 2 * Long.BYTES;
 
-    /** A member evicts entries when they take 40 % of its heap, minus what calls hold. */
-    private static final double SHARE_OF_HEAP = 1 / 3.0;
-
-    /** An initial load stops at a fifth of the heap. A tenth of that is left for uneven partitions and the collector's own space. */
-    private static final double PRELOADED_SHARE_OF_HEAP = 0.18;
+    /** A tenth of an initial load's share is left for uneven partitions and the collector's own space. */
+    private static final double PRELOADED_SHARE_OF_HEAP = 0.9 * HeapLimits.PRELOADED_SHARE_OF_ENTRIES;
 
     private static final long MEBIBYTE = 1L << 20;
 
@@ -43,7 +41,7 @@ public record KeptSize(CacheSize recent, long entries, boolean preloaded) {
 
     /** Returns what to give as -Xmx, in whole MiB. If a member is lost, the others load its entries again and have room for them. */
     public long heapOfOneMember() {
-        double afterLoss = (double) bytes() / Math.max(1, recent.members() - 1) / SHARE_OF_HEAP;
+        double afterLoss = (double) bytes() / Math.max(1, recent.members() - 1) / HeapLimits.PLANNED_SHARE_OF_ENTRIES;
         double atStart = preloaded ? (double) bytes() / recent.members() / PRELOADED_SHARE_OF_HEAP : 0;
         double heap = Math.max(afterLoss, atStart) + recent.heapOfEntries();
         return Math.max(recent.heapOfOneMember(), (long) Math.ceil(heap / MEBIBYTE) * MEBIBYTE);

@@ -1,5 +1,6 @@
 package io.throughline.member.doctor;
 
+import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
 
 /**
@@ -33,9 +34,6 @@ public record CacheSize(
 
     /** Covers {@link #MEASURED_RESIDENCE} and a peak of a third over the stated rate. */
     public static final double DEFAULT_HEADROOM = 3;
-
-    /** Of a member's heap, what the entries may take: the rest is for Hazelcast itself, requests, garbage. */
-    private static final double SHARE_OF_HEAP = 0.6;
 
     private static final long MEBIBYTE = 1L << 20;
     private static final long SMALLEST_HEAP_BYTES = 256 * MEBIBYTE;
@@ -76,7 +74,7 @@ public record CacheSize(
 
     /** Returns the bytes of one member's heap that the entries call for, even if a member could not run in so little. */
     public double heapOfEntries() {
-        return (double) totalBytes() / Math.max(copies, members - 1) / SHARE_OF_HEAP;
+        return (double) totalBytes() / Math.max(copies, members - 1) / HeapLimits.PLANNED_SHARE_OF_ENTRIES;
     }
 
     private static void require(boolean met, String otherwise) {

@@ -3,6 +3,7 @@ package io.throughline.member.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,8 @@ class CacheSizeTest {
     void with_more_members_than_copies_one_may_be_lost() {
         CacheSize five = new CacheSize(100_000, Duration.ofSeconds(5), 20, 2_000, 3, 3, 5);
 
-        assertThat(five.heapOfOneMember()).isGreaterThan((long) (five.totalBytes() / 4.0 / 0.6) - 1);
+        HeapLimits survivor = new HeapLimits(five.heapOfOneMember(), 2_000, false);
+        assertThat(survivor.entries(0, HeapLimits.BYTES_OF_MAP)).isGreaterThan(five.totalBytes() / 4);
         assertThat(five.heapOfOneMember() % (1 << 20)).isZero();
     }
 

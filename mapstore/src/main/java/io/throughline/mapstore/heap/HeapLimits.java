@@ -15,6 +15,15 @@ import java.util.Locale;
  */
 public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
 
+    /** Entries are evicted early at this share of the heap, minus what maps and calls hold. */
+    private static final double SHARE_OF_ENTRIES = 0.4;
+
+    /** The share that {@code size} and {@code doctor} plan for entries. It leaves a sixth of their limit to maps and calls. */
+    public static final double PLANNED_SHARE_OF_ENTRIES = SHARE_OF_ENTRIES * 5 / 6;
+
+    /** Entries that nobody has asked for, such as those of an initial load, are loaded up to this share of the heap. */
+    public static final double PRELOADED_SHARE_OF_ENTRIES = SHARE_OF_ENTRIES / 2;
+
     /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/members.md#sizing-the-heap). */
     private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
 
@@ -46,7 +55,7 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
 
     /** Entries, backup copies and their record stores, while calls hold {@code others} bytes and the maps themselves {@code maps}. */
     public long entries(long others, long maps) {
-        return Math.max(heap / 10, heap * 2 / 5 - maps - (roundsUp ? 2 * others : others));
+        return Math.max(heap / 10, (long) (heap * SHARE_OF_ENTRIES) - maps - (roundsUp ? 2 * others : others));
     }
 
     /** Entries exceed this only if they cannot be evicted, or not fast enough. Nothing large is added then. */

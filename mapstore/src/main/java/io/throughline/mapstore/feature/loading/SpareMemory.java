@@ -5,6 +5,7 @@ import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.MaxSizePolicy;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
+import io.throughline.mapstore.heap.HeapLimits;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,12 +16,9 @@ import java.util.function.BooleanSupplier;
  */
 record SpareMemory(MemberInternals member, BooleanSupplier evictsSoon, long bytes) {
 
-    /** {@code ./grid size} leaves entries 60 % of the heap, a third of it for those that live. */
-    private static final double SHARE_OF_HEAP = 0.6 / 3;
-
     static SpareMemory of(MemberInternals member, BooleanSupplier evictsSoon) {
-        return new SpareMemory(
-                member, evictsSoon, (long) (SHARE_OF_HEAP * Runtime.getRuntime().maxMemory()));
+        return new SpareMemory(member, evictsSoon, (long)
+                (HeapLimits.PRELOADED_SHARE_OF_ENTRIES * Runtime.getRuntime().maxMemory()));
     }
 
     boolean isFull() {
