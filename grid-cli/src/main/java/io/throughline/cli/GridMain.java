@@ -4,6 +4,7 @@ import io.throughline.cli.command.Grid;
 import io.throughline.cli.options.GridCommand;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.cli.terminal.Hints;
 import io.throughline.cli.terminal.StandardOutput;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -30,7 +31,7 @@ public final class GridMain {
     /** Picocli handles exceptions only. An error would end the JVM with 1, which means that the answer is no. */
     private static int execute(CommandLine commandLine, String[] arguments) {
         try {
-            return commandLine.execute(arguments);
+            return Hints.execute(commandLine, arguments);
         } catch (Error e) {
             return CommandFailed.defect(e, "").report(commandLine);
         }

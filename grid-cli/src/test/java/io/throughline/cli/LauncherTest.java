@@ -36,9 +36,11 @@ class LauncherTest {
     void exit_codes_of_commands_are_the_scripts() {
         Launcher launcher = Launcher.install(home);
 
-        assertThat(launcher.run("status", "--dir", home.resolve("none").toString())
-                        .status())
-                .isEqualTo(ExitCode.NOT_RUNNING.status());
+        String none = home.resolve("none").toString();
+        assertThat(launcher.run("status", "--dir", none)
+                        .expect(ExitCode.NOT_RUNNING)
+                        .err())
+                .contains("'./grid up --dir " + none + "'");
         assertThat(launcher.run("nonsense").status()).isEqualTo(ExitCode.USAGE.status());
     }
 

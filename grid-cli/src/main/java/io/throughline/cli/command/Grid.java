@@ -23,6 +23,7 @@ import io.throughline.cli.options.GridCommand;
 import io.throughline.cli.options.RunningGridOption;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.cli.terminal.Hints;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.member.CertificatesCommand;
 import io.throughline.member.users.UsersCommand;
@@ -129,7 +130,8 @@ public final class Grid implements Callable<Integer> {
         String message = String.valueOf(mistake.getMessage()).replaceAll("(postgres(?:ql)?://)[^\\s']+", "$1…");
         command.getErr().println(command.getColorScheme().errorText("grid: " + message));
         if (!UnmatchedArgumentException.printSuggestions(mistake, command.getErr())) {
-            command.getErr().println("See './" + command.getCommandSpec().qualifiedName() + " --help'.");
+            String subcommands = command.getCommandSpec().qualifiedName().substring("grid".length());
+            command.getErr().println("See '" + Hints.program() + subcommands + " --help'.");
         }
         return ExitCode.USAGE.status();
     }

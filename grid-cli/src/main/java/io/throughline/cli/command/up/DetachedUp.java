@@ -7,6 +7,7 @@ import io.throughline.cli.local.RunningUp;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.FileTail;
+import io.throughline.cli.terminal.Hints;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localmembers.JavaCommand;
 import java.io.File;
@@ -76,8 +77,11 @@ final class DetachedUp {
         if (!directory.usesExistingPostgres()) {
             arguments.addAll(List.of("--shards", Integer.toString(config.shards())));
         }
-        command.addAll(JavaCommand.of(
-                ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(), RunningUp.MAIN_CLASS, arguments));
+        // The child leaves its hints as they are written, because only this process knows what the user has typed.
+        List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !option.startsWith("-D" + Hints.PROGRAM_PROPERTY + "="))
+                .toList();
+        command.addAll(JavaCommand.of(options, List.of(), RunningUp.MAIN_CLASS, arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
