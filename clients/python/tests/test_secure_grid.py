@@ -153,8 +153,14 @@ def test_a_denial_by_a_member_is_final(secure: SecureGrid, key: str, monkeypatch
         # So it is until the client has heard of a REVOKE.
         monkeypatch.setattr(grid._fallbacks.rights, "require", lambda *_: None)
         for _ in range(30):
-            assert_denied("'unaware' may not call MapSet", grid.map("kv").put, key, "value")
-        assert_denied("'unaware' lacks the right", grid.map("kv").remove, key)
+            assert_denied("'unaware' lacks the right 'write' on map 'kv'", grid.map("kv").put, key, "value")
+        assert_denied("'unaware' lacks the right 'delete'", grid.map("kv").remove, key)
+
+
+def test_a_user_who_may_only_delete_is_told_which_call_works(secure: SecureGrid, key: str) -> None:
+    with secure.connect(secure.add_user("janitor", "SELECT, DELETE")) as grid:
+        assert_denied("lacks the right 'write'.*IMap's delete works", grid.map("kv").remove, key)
+        grid.hazelcast.get_map("kv").blocking().delete(key)
 
 
 def test_a_revoke_ends_one_map_and_leaves_the_other_with_its_listener(secure: SecureGrid, shop: ResilientGrid, key: str) -> None:

@@ -96,7 +96,7 @@ class OwnRights:
                 "It needs LOGIN, a password that has not expired, and the rights that './grid users add' gives.",
             )
         missing = [each for each in known.missing_by_table.get(_table(map), ()) if each in _privileges(map, verb)]
-        return Denial(f"user '{self._user}' lacks the right", self._needs(map, missing)) if missing else None
+        return Denial(f"user '{self._user}' lacks the right {_right(verb, missing)}", self._needs(map, missing)) if missing else None
 
     def of_statement(self, map: MapSettings, verb: Verb, failure: psycopg.Error) -> Denial | None:
         """Returns None unless the statement has failed for lack of a right."""
@@ -114,6 +114,16 @@ class OwnRights:
 
 def _table(map: MapSettings) -> str:
     return map.shape.name if map.shape else f'"{map.schema}".entries'
+
+
+def _right(verb: Verb, missing: Sequence[str]) -> str:
+    if verb is Verb.LOAD:
+        return "'read'"
+    if verb is Verb.PUT:
+        return "'write'"
+    if "SELECT" in missing or "DELETE" in missing:
+        return "'delete'"
+    return "'write', which a resilient map's remove needs for its tombstone. An IMap's delete works without it"
 
 
 def _privileges(map: MapSettings, verb: Verb) -> tuple[str, ...]:

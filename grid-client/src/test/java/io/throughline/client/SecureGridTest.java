@@ -265,6 +265,17 @@ class SecureGridTest {
     }
 
     @Test
+    void a_user_who_may_only_delete_is_told_which_call_works() {
+        HazelcastInstance janitor = newUser("resilient_janitor", Right.CLEAR);
+        ResilientMap<String> kv = open(janitor, withoutSecrets).map("kv");
+
+        assertDenied(() -> kv.remove("swept"), "lacks the right 'write'", "IMap's delete works");
+        assertThatThrownBy(() -> janitor.getMap("kv").set("swept", "value"))
+                .hasMessageContaining("lacks the right 'write' on map 'kv'");
+        janitor.getMap("kv").delete("swept");
+    }
+
+    @Test
     void a_revoke_on_one_shard_ends_every_path_and_leaves_the_other_rights() {
         ResilientGrid user = open(newUser("resilient_demoted", Right.WRITE, Right.DELETE), withoutSecrets);
         ResilientMap<String> kv = user.map("kv");

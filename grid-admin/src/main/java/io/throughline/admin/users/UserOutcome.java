@@ -33,7 +33,7 @@ public final class UserOutcome {
     private final GridConfig config;
     private final UserRoles roles;
     private final Set<String> faults = new LinkedHashSet<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     private UserOutcome(GridConfig config) {
         this.config = config;
@@ -51,7 +51,7 @@ public final class UserOutcome {
         return List.copyOf(faults);
     }
 
-    /** Returns what could not be checked from this machine. */
+    /** Returns what could not be checked from this machine, and the limits of a right that was given. */
     public List<String> notes() {
         return List.copyOf(notes);
     }
@@ -130,6 +130,12 @@ public final class UserOutcome {
                 fault(refuse + "It does not inherit " + roles.of(wanted.right().group()) + ".");
             } else if (map != null && !gives(grants, wanted.right(), map)) {
                 fault(refuse + grants.obstacle(goal.name(), wanted.right(), map));
+            } else if (map != null
+                    && wanted.right() == Right.CLEAR
+                    && !map.hasUserTable()
+                    && !gives(grants, Right.WRITE, map)) {
+                notes.add(role + " can delete keys of " + map.declaredAs()
+                        + " with an IMap. A resilient map's remove also needs --write, because it writes a tombstone.");
             }
         }
 

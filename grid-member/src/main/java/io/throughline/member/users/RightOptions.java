@@ -19,7 +19,11 @@ final class RightOptions {
     @Option(names = "--write", paramLabel = "MAP", description = "Read this map, and put and delete its keys.")
     private List<String> write = List.of();
 
-    @Option(names = "--clear", paramLabel = "MAP", description = "Read this map, and delete any or all of its keys.")
+    @Option(
+            names = "--clear",
+            paramLabel = "MAP",
+            description =
+                    "Read this map, and delete any or all of its keys. A resilient map's remove needs --write, except on your own table.")
     private List<String> clear = List.of();
 
     @Option(

@@ -1,7 +1,10 @@
 package io.throughline.client.direct;
 
+import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.row.RowOperation.Verb;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,8 +24,16 @@ record Denial(String what, String wayOut) {
                 "It needs LOGIN, a password that has not expired, and the rights that './grid users add' gives.");
     }
 
-    static Denial ofGrants(String user, String table, List<String> missing) {
-        return new Denial("user '" + user + "' lacks the right", needs(user, table, missing));
+    static Denial ofGrants(String user, String table, Verb verb, List<String> missing) {
+        String right = switch (verb) {
+            case LOAD -> "'read'";
+            case PUT -> "'write'";
+            case REMOVE ->
+                Collections.disjoint(missing, Right.DELETE.privileges())
+                        ? "'write', which a resilient map's remove needs for its tombstone. An IMap's delete works without it"
+                        : "'delete'";
+        };
+        return new Denial("user '" + user + "' lacks the right " + right, needs(user, table, missing));
     }
 
     /** The statement may also have failed on a sequence, a policy or the table of a trigger. */

@@ -48,6 +48,11 @@ final class OwnRights {
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
     private static final Set<String> REFUSED_LOGIN = Set.of("28000", "28P01", INSUFFICIENT_PRIVILEGE);
+
+    /**
+     * No narrower grant will do, because whoever may set a value to NULL may set it to anything. A member cannot stand in either: its delete
+     * carries no deadline, so one that the client has given up on could remove a later write.
+     */
     private static final List<String> FOR_TOMBSTONE = List.of("SELECT", "INSERT", "UPDATE", "DELETE");
 
     /** No statement is sent on older knowledge. */
@@ -131,6 +136,7 @@ final class OwnRights {
                 : Denial.ofGrants(
                         user,
                         table.name(),
+                        verb,
                         needed.stream().filter(missing::contains).toList());
     }
 

@@ -14,6 +14,7 @@ import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.feature.security.MessageRules.Rule;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,7 @@ final class RequestCheck {
         ForwardFrameIterator frames = request.frameIterator();
         frames.next();
         return switch (rule.subject()) {
-            case NONE -> text(user, rule, "", "", user.lacks(rule.right()));
+            case NONE -> text(user, rule, rule.right(), "", "", user.lacks(rule.right()));
             case MAP -> onMap(user, rule, StringCodec.decode(frames));
             case INDEXED_MAP -> onIndex(user, rule, StringCodec.decode(frames));
             case EVICTED_MAP -> onEviction(user, rule, StringCodec.decode(frames), request);
@@ -86,7 +87,8 @@ final class RequestCheck {
     private static @Nullable String onQueryCache(User user, Rule rule, String map, String id) {
         return QUERY_CACHE_ID.matcher(id).matches()
                 ? onMap(user, rule, map)
-                : text(user, rule, "map", map, "The id of a query cache must be a UUID.");
+                : "user '" + user.name() + "' may not use this query cache on map '" + SecurityLog.shown(map)
+                        + "'. The id of a query cache must be a UUID.";
     }
 
     private static @Nullable String onProxy(User user, Rule rule, String name, String service) {
@@ -95,7 +97,7 @@ final class RequestCheck {
         }
         if (service.equals(XAService.SERVICE_NAME) && name.equals(service) && rule.right() == Right.READ) {
             // A client's XAResource is a proxy too.
-            return text(user, rule, "service", name, user.lacks(Right.PROCESS));
+            return text(user, rule, Right.PROCESS, "service", name, user.lacks(Right.PROCESS));
         }
         return service.equals(TopicService.SERVICE_NAME) && name.equals(FALLBACKS_TOPIC)
                 ? null
@@ -110,23 +112,23 @@ final class RequestCheck {
         if (table == null || (table.isPlain() && !onlyCopy)) {
             return onMap(user, rule, map);
         }
-        return user.lacksOnMap(Right.DELETE, map) == null
-                ? null
-                : text(user, rule, "map", map, user.lacksOnMap(Right.WRITE, map));
+        return user.lacksOnMap(Right.DELETE, map) == null ? null : onMap(user, rule, Right.WRITE, map);
     }
 
     /** An index costs the writers of a map, so they decide. A read-only map has none, and belongs to its readers. */
     private static @Nullable String onIndex(User user, Rule rule, String map) {
         GridMapConfig table = user.declarationOf(map);
         UserTableConfig own = table == null ? null : table.userTable();
-        return own != null && own.readOnly()
-                ? text(user, rule, "map", map, user.lacksOnMap(Right.READ, map))
-                : onMap(user, rule, map);
+        return own != null && own.readOnly() ? onMap(user, rule, Right.READ, map) : onMap(user, rule, map);
     }
 
     private static @Nullable String onMap(User user, Rule rule, String map) {
-        String missing = user.lacksOnMap(rule.right(), map);
-        return missing == null ? null : text(user, rule, "map", map, user.doubtAboutName(map) + missing);
+        return onMap(user, rule, rule.right(), map);
+    }
+
+    private static @Nullable String onMap(User user, Rule rule, Right right, String map) {
+        String missing = user.lacksOnMap(right, map);
+        return missing == null ? null : text(user, rule, right, "map", map, user.doubtAboutName(map) + missing);
     }
 
     private static @Nullable String onStructure(User user, Rule rule, String name) {
@@ -134,16 +136,20 @@ final class RequestCheck {
             return null;
         }
         String given = INTERNAL_PREFIX.matcher(name).replaceFirst("");
-        return text(user, rule, "structure", given, user.lacksOnStructure(rule.right(), given));
+        return text(user, rule, rule.right(), "structure", given, user.lacksOnStructure(rule.right(), given));
     }
 
-    private static @Nullable String text(User user, Rule rule, String kind, String name, @Nullable String missing) {
+    private static @Nullable String text(
+            User user, Rule rule, Right right, String kind, String name, @Nullable String missing) {
         if (missing == null) {
             return null;
         }
-        // Users know ClientCreateProxy only as getMap, getQueue and so on.
-        String call = rule.call().equals(OPENING.call()) ? "work" : "call " + rule.call();
-        return "user '" + user.name() + "' may not " + call
+        // The protocol's names mislead: a put may travel as MapSet, and getMap as ClientCreateProxy.
+        // But administrators' calls have so little in common that only the name says what was tried.
+        String refused = right.privileges().isEmpty()
+                ? "may not call " + rule.call()
+                : "lacks the right '" + right.name().toLowerCase(Locale.ROOT) + "'";
+        return "user '" + user.name() + "' " + refused
                 + (kind.isEmpty() ? "" : " on " + kind + " '" + SecurityLog.shown(name) + "'") + ". " + missing;
     }
 }

@@ -192,8 +192,8 @@ class LoginsAndRightsTest {
         needs("\"throughline_processors\"", user, () -> kv.executeOnKey("a", entry -> entry.setValue("2")));
         needs("\"throughline_admins\"", user, () -> client.getMap("kv").destroy());
 
-        assertThat(logged()).contains("user 'climber' may not work on map 'kv'");
-        assertThat(logged()).containsOnlyOnce("user 'climber' may not call MapClear on map 'kv'");
+        assertThat(logged()).contains("user 'climber' lacks the right 'read' on map 'kv'");
+        assertThat(logged()).containsOnlyOnce("user 'climber' lacks the right 'clear' on map 'kv'");
         assertThat(grid.meters()
                         .get("throughline.refusals")
                         .tag("code", "ACCESS_DENIED")
