@@ -6,7 +6,6 @@ import io.throughline.admin.users.UserRight;
 import io.throughline.admin.users.UserRoles;
 import io.throughline.admin.users.UserTransaction;
 import io.throughline.admin.users.UsersCheck;
-import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
@@ -24,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class GridUsers {
 
     private final GridConfig config;
-    private final Function<ShardConfig, Credentials> logins;
+    private final Function<ShardConfig, Administrator> logins;
     private final boolean dryRun;
 
     /** @param administrators gives PostgreSQL's administrator of each shard, who need not be a superuser */
     public GridUsers(GridConfig config, Function<ShardConfig, Administrator> administrators) {
-        this(config, administrators.andThen(Administrator::credentials), false);
+        this(config, administrators, false);
     }
 
-    private GridUsers(GridConfig config, Function<ShardConfig, Credentials> logins, boolean dryRun) {
+    private GridUsers(GridConfig config, Function<ShardConfig, Administrator> logins, boolean dryRun) {
         this.config = config;
         this.logins = logins;
         this.dryRun = dryRun;
@@ -40,7 +39,8 @@ public final class GridUsers {
 
     /** Returns an instance that only plans. It needs no administrator, because the members' role can read the catalog. */
     public static GridUsers dryRun(GridConfig config) {
-        return new GridUsers(config, shard -> config.database().credentials(), true);
+        return new GridUsers(
+                config, shard -> new Administrator(config.database().credentials(), null), true);
     }
 
     /** Returns the users in the order of their names, with the rights that members find. */

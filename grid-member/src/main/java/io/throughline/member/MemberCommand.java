@@ -192,7 +192,7 @@ public final class MemberCommand implements Callable<Integer> {
     }
 
     static void complain(@Nullable String message) {
-        System.err.println("grid-member: " + String.valueOf(message).replaceAll("\\s*\\R\\s*", "; "));
+        System.err.println("grid-member: " + RefusalFile.oneLine(String.valueOf(message)));
     }
 
     private MemberSettings settings() {

@@ -76,6 +76,15 @@ class MigrateCommandTest {
     }
 
     @Test
+    void a_wrong_password_is_blamed_on_the_file_that_was_read() {
+        String wrong = grid.shards().secrets().application().toString();
+
+        assertThat(complaint("--password-file", wrong))
+                .contains("here: shard-1: the password in " + wrong + " was refused")
+                .doesNotContain("throughline.yaml");
+    }
+
+    @Test
     void a_missing_password_file_is_named() {
         assertThat(complaint("--password-file", config.resolve("nowhere").toString()))
                 .contains("the owner's password: ", "nowhere doesn't exist");

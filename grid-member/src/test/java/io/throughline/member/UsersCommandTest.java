@@ -12,6 +12,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.Inspection;
+import io.throughline.admin.setup.AdministratorSessions;
 import io.throughline.admin.users.UserChanges;
 import io.throughline.admin.users.UserOutcome;
 import io.throughline.admin.users.UserRight;
@@ -152,6 +153,32 @@ class UsersCommandTest {
         } finally {
             roles.forEach(role -> grid.everywhere(UnusualSettings.off(role)));
         }
+    }
+
+    @Test
+    void a_missing_or_wrong_password_of_the_administrator_is_named_with_its_option() throws IOException {
+        GridConfig config = grid.config("throughline", "");
+        Map.of("", "is missing", "wrong", "was refused").forEach((password, fault) -> {
+            Administrator dba = new Administrator(new Credentials("dba", new Secret(password)), null, "--its-option");
+
+            assertThatThrownBy(() -> new GridUsers(config, shard -> dba).remove("nobody"))
+                    .hasMessageStartingWith("The password of dba " + fault)
+                    .hasMessageContaining("--its-option");
+            assertThatThrownBy(() ->
+                            AdministratorSessions.open(config, config.shards().get(0), dba))
+                    .hasMessageStartingWith("The password of dba " + fault)
+                    .hasMessageContaining("--its-option");
+        });
+    }
+
+    @Test
+    void the_right_to_clear_comes_with_a_note_where_a_resilient_remove_needs_more() {
+        assertThat(grid.add("janitor --clear kv --clear orders").expect(0).err())
+                .containsOnlyOnce("remove also needs --write")
+                .contains("keys of kv");
+        assertThat(grid.users("add janitor --clear kv --write kv").expect(0).err())
+                .doesNotContain("--write");
+        grid.users("remove janitor").expect(0);
     }
 
     @Test

@@ -57,10 +57,13 @@ public final class AdministratorSessions implements AutoCloseable {
 
     private void connectAll() {
         List<String> failures = new ArrayList<>();
+        List<String> refusedPasswords = new ArrayList<>();
         for (HostAndPort host : shard.hosts()) {
             try {
                 sessions.add(where(host), logIn(host));
             } catch (SQLException e) {
+                RefusedPassword.explain(shard.name() + " at " + host, administrator, e)
+                        .ifPresent(refusedPasswords::add);
                 failures.add(host + ": " + SqlReason.of(e));
                 continue;
             }
@@ -71,6 +74,9 @@ public final class AdministratorSessions implements AutoCloseable {
             (standby ? standbys : primaries).add(host);
         }
         standbys.forEach(standby -> failures.add(standby + " is a standby"));
+        if (primaries.isEmpty() && !refusedPasswords.isEmpty()) {
+            throw new StartRefusedException(refusedPasswords.get(0));
+        }
         if (primaries.isEmpty()) {
             throw new StartRefusedException(
                     shard.name() + ": no primary lets in " + user() + ": " + String.join("; ", failures));

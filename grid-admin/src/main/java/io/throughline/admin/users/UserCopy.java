@@ -141,7 +141,7 @@ public final class UserCopy {
         }
         List<String> notes = new ArrayList<>();
         try (UserTransaction groups = new UserTransaction(alone, false)) {
-            groups.begin(administrators.andThen(Administrator::credentials));
+            groups.begin(administrators);
             groups.createGroups();
             groups.allowEndingStalledClients();
             notes.addAll(groups.commit().notes());

@@ -1,5 +1,6 @@
 package io.throughline.admin.users;
 
+import io.throughline.admin.setup.RefusedPassword;
 import io.throughline.admin.setup.ServerChange;
 import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
@@ -10,6 +11,7 @@ import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.MigrationLock;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.schema.GridAgreement;
@@ -64,15 +66,17 @@ public final class UserTransaction implements AutoCloseable {
         this.dryRun = dryRun;
     }
 
-    public void begin(Function<ShardConfig, Credentials> logins) {
+    public void begin(Function<ShardConfig, Administrator> logins) {
         for (ShardConfig shard : config.shards()) {
-            Credentials login = logins.apply(shard);
+            Administrator administrator = logins.apply(shard);
+            Credentials login = administrator.credentials();
             try {
                 sessions.add(shard.name(), connect(shard, login));
             } catch (SQLException e) {
-                throw new StartRefusedException(
-                        shard.name() + ": no primary lets in " + login.user() + ": " + SqlReason.of(e) + ". " + outcome,
-                        e);
+                String reason = RefusedPassword.explain(shard.name(), administrator, e)
+                        .orElseGet(
+                                () -> shard.name() + ": no primary lets in " + login.user() + ": " + SqlReason.of(e));
+                throw new StartRefusedException(reason + ". " + outcome, e);
             }
             shown.put(shard.name(), new ArrayList<>());
         }

@@ -23,6 +23,10 @@ final class ChangingPassword implements Supplier<String> {
         this.password = password;
     }
 
+    Path file() {
+        return file;
+    }
+
     @Override
     public synchronized String get() {
         try {

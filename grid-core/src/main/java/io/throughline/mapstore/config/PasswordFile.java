@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -53,6 +54,11 @@ public final class PasswordFile {
         } catch (IOException e) {
             throw new IllegalArgumentException(file + FileFault.of(file).orElse(" can't be read: " + e), e);
         }
+    }
+
+    /** Returns the file of a secret that {@link #read} has made. */
+    public static Optional<Path> of(Secret password) {
+        return password.source() instanceof ChangingPassword changing ? Optional.of(changing.file()) : Optional.empty();
     }
 
     static String content(Path file) {

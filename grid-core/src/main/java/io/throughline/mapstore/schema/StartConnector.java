@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.shard.NoPrimary;
 import io.throughline.mapstore.shard.Pooler;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -131,6 +133,12 @@ public final class StartConnector {
     }
 
     private String loginRefused(ShardConfig shard, SQLException e) {
+        Optional<Path> passwordFile = PasswordFile.of(connections.credentials().password());
+        if ("28P01".equals(e.getSQLState()) && passwordFile.isPresent()) {
+            return shard.name() + ": the password in " + passwordFile.get() + " was refused: " + SqlReason.of(e)
+                    + ". Check that the role " + connections.credentials().user()
+                    + " exists on that shard, and has this password";
+        }
         return shard.name() + ": role " + connections.credentials().user() + " isn't let in to database "
                 + connections.database() + ": " + SqlReason.of(e) + ". Compare " + block
                 + " in " + file + " with the role and the database on that shard";

@@ -79,7 +79,9 @@ public record PostgresUrl(
 
     public Administrator login() {
         return new Administrator(
-                new Credentials(administrator(), Objects.requireNonNullElse(password, new Secret(""))), database);
+                new Credentials(administrator(), Objects.requireNonNullElse(password, new Secret(""))),
+                database,
+                "--password-file");
     }
 
     /** For people to read: without the password and the parameters, and not percent-encoded. */

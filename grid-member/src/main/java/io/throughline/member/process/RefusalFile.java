@@ -18,10 +18,15 @@ public record RefusalFile(Path path) {
         return new RefusalFile(Path.of(stateFile + ".refusal"));
     }
 
+    /** Joins a heading and its list of reasons, for readers that show only one line. */
+    public static String oneLine(String reason) {
+        return reason.replaceAll("(?<=[:;])\\s*\\R\\s*", " ").replaceAll("\\s*\\R\\s*", "; ");
+    }
+
     /** Does not throw, because that would hide the reason itself. */
     public void write(String reason) {
         try {
-            WholeFile.replace(path, reason.replaceAll("(?<=:)\\s*\\R\\s*", " ").replaceAll("\\s*\\R\\s*", "; "));
+            WholeFile.replace(path, oneLine(reason));
         } catch (IOException e) {
             log.warn("The reason for the failed start could not be written to {}: {}", path, e.toString());
         }

@@ -79,7 +79,8 @@ final class ChangeOptions {
             return new Administrator(
                     new Credentials(
                             role, given.isEmpty() ? findPassword(role, shard) : given.get(number % given.size())),
-                    null);
+                    null,
+                    "--postgres-password-file");
         });
     }
 

@@ -157,7 +157,9 @@ public final class SchemaMigration {
                 migration.credentials(),
                 limits.withSocketTimeout(SOCKET_TIMEOUT),
                 "throughline migration");
-        return new StartConnector(owner, config.file(), "migration", InstantSource.system(), limits.startTimeout());
+        // A role from the command line has no block in the file, which then only names the database.
+        String block = migration.equals(config.migration()) ? "migration" : "database";
+        return new StartConnector(owner, config.file(), block, InstantSource.system(), limits.startTimeout());
     }
 
     /** Returns why some of the users' tables have not got their triggers. */

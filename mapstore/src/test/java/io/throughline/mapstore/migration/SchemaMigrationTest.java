@@ -262,8 +262,8 @@ class SchemaMigrationTest {
 
         assertThatThrownBy(() -> SchemaMigration.migrate(database.config(yaml)))
                 .isInstanceOf(StartRefusedException.class)
-                .hasMessageContaining(
-                        "shard-1: role throughline_owner isn't let in to database " + database.name()
-                                + ": FATAL: password authentication failed for user \"throughline_owner\" (SQLState 28P01). Compare migration in ");
+                .hasMessageContainingAll(
+                        "shard-1: the password in ",
+                        "/throughline.password was refused: FATAL: password authentication failed for user \"throughline_owner\" (SQLState 28P01). Check that the role throughline_owner exists");
     }
 }

@@ -163,10 +163,8 @@ class SchemaCheckTest {
     @Test
     void a_wrong_password_is_refused_at_once_for_every_shard(GridDatabase database) {
         String yaml = database.yaml().replaceFirst("/throughline.password", "/replicator.password");
-        String reason = ": role throughline isn't let in to database " + database.name()
-                + ": FATAL: password authentication failed for user \"throughline\" (SQLState 28P01). Compare database in "
-                + file(database)
-                + " with the role and the database on that shard";
+        String reason = ": the password in " + database.shards().secrets().replicator()
+                + " was refused: FATAL: password authentication failed for user \"throughline\" (SQLState 28P01). Check that the role throughline exists on that shard, and has this password";
 
         refuses(database, yaml, "shard-1" + reason, "shard-2" + reason);
     }

@@ -52,6 +52,7 @@ final class PreparationOptions {
                 ? url.withPassword(PasswordFile.read(own.secrets().postgres())).login()
                 : PostgresOptions.withPassword(
                                 user == null ? url : url.withUser(user), PASSWORD_OPTION, passwordFile, screen)
-                        .login();
+                        .login()
+                        .withPasswordOption(PASSWORD_OPTION);
     }
 }

@@ -354,11 +354,11 @@ class LoginsAndRightsTest {
         }
         sizeAs(secure.addUser("quiet"), "kv");
 
-        assertThat(logged().lines().filter(line -> line.contains("user 'flooder' may not")))
+        assertThat(logged().lines().filter(line -> line.contains("user 'flooder' lacks")))
                 .hasSize(100);
         assertThat(logged()).contains("Further denials of user 'flooder'");
         assertThat(log.list)
-                .filteredOn(line -> line.getFormattedMessage().contains("user 'quiet' may not"))
+                .filteredOn(line -> line.getFormattedMessage().contains("user 'quiet' lacks"))
                 .singleElement()
                 .satisfies(line -> assertThat(line.getMarkerList())
                         .containsExactly(MarkerFactory.getMarker(MemberSecurity.LOG_MARKER)));
