@@ -16,7 +16,6 @@ import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.TableShape.Column;
-import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
@@ -403,7 +402,7 @@ public final class GridMapStore
 
     @Override
     public boolean storesText() {
-        return map().table().config().valueFormat() == ValueFormat.TEXT;
+        return map().table().valueType().javaType() == String.class;
     }
 
     @Override
