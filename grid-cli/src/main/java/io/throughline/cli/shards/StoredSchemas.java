@@ -1,5 +1,6 @@
 package io.throughline.cli.shards;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.compact.SchemaRows;
 import io.throughline.mapstore.config.GridConfig;
@@ -51,6 +52,11 @@ public final class StoredSchemas {
         for (ShardConfig shard : config.shards()) {
             try (Connection connection = NodeConnections.of(config).primary(shard, ANSWER_SECONDS)) {
                 SchemaRows.read(connection).forEach(found);
+            } catch (SQLException e) {
+                // A lost shard has no partitions, and members never rely on such a shard for a schema.
+                if (CurrentShards.withoutLost(config).shardNames().contains(shard.name())) {
+                    throw e;
+                }
             }
         }
     }

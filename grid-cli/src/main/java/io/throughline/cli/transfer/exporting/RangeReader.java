@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.exporting;
 
 import io.throughline.cli.shards.KnownRoutes;
+import io.throughline.cli.shards.ServerErrors;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.cli.terminal.CommandFailed;
@@ -63,7 +64,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
         this.last = from.goOnAfter();
     }
 
-    /** @throws SQLException if the shard could not be read for half a minute */
+    /** @throws SQLException if the shard could not be read for half a minute, or for a lasting reason */
     void run() throws SQLException, InterruptedException {
         patientUntil = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -94,7 +95,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
         } catch (SQLException e) {
             if (source.follow(current, e)) {
                 patientUntil = System.nanoTime() + PATIENCE.toNanos();
-            } else if (System.nanoTime() - patientUntil > 0) {
+            } else if (ServerErrors.isLasting(e) || System.nanoTime() - patientUntil > 0) {
                 throw e;
             } else {
                 Thread.sleep(PAUSE.toMillis());

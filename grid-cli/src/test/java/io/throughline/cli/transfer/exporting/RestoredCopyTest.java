@@ -324,4 +324,29 @@ class RestoredCopyTest {
         assertThat(linesOf(fromCopy("app-b"))).hasSize(1);
         fromCopy("lines").expect(ExitCode.DONE);
     }
+
+    @Test
+    @Order(Order.DEFAULT + 4)
+    void the_grids_own_export_needs_no_schemas_from_a_lost_shard() throws SQLException, IOException {
+        first.startAgain();
+        try (Connection connection = first.connect(DATABASE)) {
+            Placement drained =
+                    RoutesTable.read(connection).orElseThrow().afterMove(List.of(1, 2, 3), "shard-2", "shard-1");
+            RoutesTable.prepare(connection, "shard-1", drained);
+            RoutesTable.adopt(connection, drained);
+        }
+        Files.writeString(config.file(), Files.readString(config.file()).replaceFirst("  far:.*", ""));
+
+        assertThat(linesOf(export("app-b"))).hasSize(1);
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 5)
+    void the_copy_must_accept_the_grids_password_and_tls() throws IOException {
+        copy.execute(DATABASE, "ALTER ROLE throughline PASSWORD 'earlier'");
+        assertThat(fromCopy("kv").expect(ExitCode.FAILED).err()).contains("passwords and rights of its moment");
+
+        Files.writeString(config.file(), Files.readString(config.file()) + "connections: {tls: require}\n");
+        assertThat(fromCopy("kv").expect(ExitCode.FAILED).err()).contains("does not support SSL");
+    }
 }
