@@ -4,7 +4,6 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.LostShards;
 import io.throughline.mapstore.schema.StoredShards;
-import java.util.List;
 import java.util.Optional;
 
 /** Asks a grid for its shards, because a file may lack added shards and name removed ones. Stateless. */
@@ -17,12 +16,7 @@ public final class CurrentShards {
         return new StoredShards(file).config();
     }
 
-    /** Returns a warning for each shard that has no partitions and does not answer. */
-    public static List<String> warningsOfLost(GridConfig file) {
-        return new StoredShards(file).lost().warnings();
-    }
-
-    /** Tells an operator what to do about such a shard. */
+    /** Tells an operator what to do about a shard that has no partitions and does not answer. */
     public static String adviceOnLost(String shard) {
         return LostShards.advice(shard);
     }
