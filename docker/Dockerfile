@@ -43,6 +43,7 @@ RUN groupadd --system --gid 902 postgres \
     && install -d -o postgres -g postgres -m 755 /run/postgresql
 ENV PATH=/usr/lib/postgresql/${POSTGRESQL}/bin:/usr/local/bin:/usr/bin:/bin
 COPY patroni/ /usr/local/bin/
+COPY pgbackrest/ /usr/local/pgbackrest/
 USER 902:902
 VOLUME /var/lib/postgresql
 ENTRYPOINT ["run-patroni"]

@@ -52,6 +52,7 @@
                     </data>
                     <data><type>link</type><linkName>/usr/bin/grid</linkName><linkTarget>/opt/throughline/bin/grid</linkTarget></data>
                     <data><type>link</type><linkName>/usr/bin/grid-member</linkName><linkTarget>/opt/throughline/bin/grid-member</linkTarget></data>
+                    <data><type>link</type><linkName>/usr/bin/grid-restore</linkName><linkTarget>/opt/throughline/bin/grid-restore</linkTarget></data>
                   </dataSet>
                 </configuration>
               </execution>

@@ -50,6 +50,7 @@
         <include>deploy/kubernetes/restore</include>
         <include>docker/etcd/*</include>
         <include>docker/patroni/*</include>
+        <include>docker/pgbackrest/*</include>
         <include>docker/secrets/*</include>
       </includes>
       <fileMode>0755</fileMode>

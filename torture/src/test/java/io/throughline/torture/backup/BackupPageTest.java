@@ -22,7 +22,7 @@ class BackupPageTest {
     private static final String PRICE = "paid \"in full\"\n12 €";
 
     private final Page page = new Page(Path.of("../docs/operations/backup.md"));
-    private final List<String> restore = page.blocksOf("Restore a shard");
+    private final List<String> restore = Site.steps(page.blocksOf("Restore a shard"));
 
     BackupPageTest() throws IOException {}
 
@@ -49,18 +49,14 @@ class BackupPageTest {
                 restoreShard(site, application, target);
                 site.run(page.blocksOf("Take a backup"));
             }
-            site.run(page.blocksOf("Export a map"));
         }
-        assertThat(page.unread()).containsExactly("Names on this page", "With Patroni or Compose");
+        assertThat(page.unread()).containsExactly("With Patroni or Compose");
     }
 
-    /** Standbys and members are first started the same way as after a restore. */
+    /** Members are first started the same way as after a restore. */
     private void startGrid(Site site) throws IOException {
         site.makeServers();
-        site.run(List.of(
-                with("pg_basebackup", restore),
-                with("grid-member init", restore),
-                with("member_service start", restore)));
+        site.run(List.of(with("grid-member init", restore), with("member_service start", restore)));
         site.onOperatorsMachine("until grid status --config \"$GRID\"; do sleep 1; done");
     }
 
@@ -69,11 +65,13 @@ class BackupPageTest {
         site.run(page.blocksOf("Set up archiving"));
         application.awaitMorePuts();
         site.run(page.blocksOf("Take a backup"));
+        long backedUp = Instant.now().getEpochSecond();
         assertOnePrimaryWithItsQuorum(site);
 
         application.kv().put("order:17", PRICE);
         application.kv().put("customer:4", "before");
         application.awaitMorePuts();
+        await("a second has begun since the backup").until(() -> Instant.now().getEpochSecond() > backedUp);
         Instant target = Instant.now();
         site.target(Application.MOMENT.format(target));
         application.kv().remove("order:17");
@@ -92,11 +90,12 @@ class BackupPageTest {
     }
 
     private void restoreShard(Site site, Application application, Instant target) throws IOException {
-        int promotion = restore.indexOf(with("pg_promote", restore));
-        int standbys = restore.indexOf(with("pg_basebackup", restore));
-        site.run(restore.subList(0, promotion));
-        Instant down = Instant.now();
-        site.run(restore.subList(promotion, standbys));
+        assertThat(site.on(site.primary(), "if grid-restore shard \"$MOMENT\"; then exit 1; fi"))
+                .contains("Stop all members first");
+        int standbys = restore.indexOf(with("grid-restore standby", restore));
+        assertThat(site.run(restore.subList(0, standbys))).contains("The last commit replayed was at");
+        Instant down = Instant.EPOCH.plusMillis(Long.parseLong(
+                site.query(site.primary(), "SELECT (extract(epoch FROM pg_postmaster_start_time()) * 1000)::bigint")));
         await("the application's write waits for a standby")
                 .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
         assertThat(application.keys(put -> put.acknowledged().isAfter(down)))
@@ -104,7 +103,12 @@ class BackupPageTest {
                 .isEmpty();
         assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
                 .isEqualTo("t|" + site.members().size());
-        assertThat(site.run(restore.subList(standbys, restore.size()))).contains(PRICE, "all agree");
+        site.run(restore.subList(standbys, restore.size()));
+        assertThat(site.onOperatorsMachine("""
+                until grid status --config "$GRID"; do sleep 1; done
+                grid get kv order:17 --config "$GRID"
+                grid audit --config "$GRID"
+                """)).contains(PRICE, "all agree");
 
         assertOnePrimaryWithItsQuorum(site);
         assertThat(application.kv().get("customer:4").value()).isEqualTo("before");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.TemporaryFolder;
-import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.folder.Tree;
 import io.throughline.localpostgres.internal.PortClaims;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class PatroniShard implements AutoCloseable {
     private final Path folder = TemporaryFolder.create("patroni-");
     private final Shell shell = new Shell(folder, programs);
     private final PortClaims claims = new PortClaims();
-    private final List<Integer> ports = claims.take(10, List.of(), FIRST_PORT);
+    private final List<Integer> ports = claims.take(11, List.of(), FIRST_PORT);
     private final Map<String, Process> running = new HashMap<>();
 
     private static String programs() {
@@ -45,12 +44,8 @@ final class PatroniShard implements AutoCloseable {
         return Shell.debianPrograms() + ":" + PATRONI;
     }
 
-    /** Copies the shipped files, because PostgreSQL's user may be unable to enter the checkout. */
     void install() throws IOException {
-        Account.current().own(folder);
-        shell.withJava(
-                "(cd \"$CHECKOUT\" && tar -c config/{patroni,etcd} docker/{patroni,etcd,secrets}) | tar -x; chmod -R a+rX config docker",
-                Map.of("CHECKOUT", Path.of("..").toAbsolutePath().toString()));
+        shell.install();
     }
 
     /** Makes the secrets, and starts etcd and the nodes. */
@@ -133,6 +128,10 @@ final class PatroniShard implements AutoCloseable {
                 "timeline " + timeline + " has a backup",
                 () -> on(primary, "docker/patroni/run-patroni pgbackrest info")
                         .contains("wal start/stop: " + timeline));
+        until(
+                "the backup is recorded",
+                () -> query(primary, "SELECT current_setting('throughline.last_backup', true) <> ''")
+                        .equals("t"));
     }
 
     void until(String what, Callable<Boolean> condition) throws IOException {
@@ -181,6 +180,7 @@ final class PatroniShard implements AutoCloseable {
         names.put("PEER_PORT", ports.get(7).toString());
         names.put("MEMBER_PORT", ports.get(8).toString());
         names.put("HEALTH_PORT", ports.get(9).toString());
+        names.put("COPY_PORT", ports.get(10).toString());
         names.put("MEMBERS", members().get(0));
         names.put(
                 "SHARD",

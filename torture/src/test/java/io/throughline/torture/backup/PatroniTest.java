@@ -161,9 +161,9 @@ class PatroniTest {
         shard.onOperatorsMachine("grid put kv order:17 paid --config grid");
         Instant moment = mark(shard, "h");
         mark(shard, "i");
-        String block = with("$COPY", new Page(Path.of("../docs/operations/backup.md")).blocksOf("Fetch some rows"));
-        String names = "TARGET='" + Application.MOMENT.format(moment) + "' COPY=$WORK/copy COPY_PORT=5544 ";
-        shard.on(shard.primary(), names + RUN + "bash -e <<'BLOCK'\n" + block + "BLOCK\n");
+        shard.on(shard.primary(), RUN + "restore copy '" + Application.MOMENT.format(moment) + "' --port $COPY_PORT");
+        shard.onOperatorsMachine("grid export kv rows.ndjson --from 127.0.0.1:$COPY_PORT --config grid");
+        shard.on(shard.primary(), RUN + "restore remove-copy");
         assertThat(shard.folder().resolve("rows.ndjson")).content().contains("order:17", "paid");
     }
 

@@ -29,6 +29,7 @@ record Shell(Path folder, String path) {
     private static final String FUNCTIONS = """
             set -euo pipefail
             postgres_service() { pg_ctl "$1" -l "$WORK/postgres-$PGPORT.log" -o "-p $PGPORT" > /dev/null; }
+            grid-restore() { "$WORK/bin/grid-restore" "$@"; }
             grid() { "$JAVA" $JAVA_FLAGS %s "$@"; }
             grid-member() { "$JAVA" $JAVA_FLAGS %s "$@"; }
             member_service() {
@@ -49,6 +50,15 @@ record Shell(Path folder, String path) {
                 Files.isDirectory(programs) && Files.isExecutable(Path.of("/usr/bin/pgbackrest")),
                 "Debian's PostgreSQL or pgBackRest is not installed (apt-get install postgresql pgbackrest)");
         return programs;
+    }
+
+    /** Copies the shipped files to their places in a release, because PostgreSQL's user may be unable to enter the checkout. */
+    void install() throws IOException {
+        Account.current().own(folder);
+        withJava("""
+                tar -c -C "$CHECKOUT" config/{patroni,etcd} docker/{patroni,pgbackrest,etcd,secrets} -C release bin/grid-restore | tar -x
+                chmod -R a+rX bin config docker
+                """, Map.of("CHECKOUT", Path.of("..").toAbsolutePath().toString()));
     }
 
     /** Runs a script as PostgreSQL's system user, and returns what it has printed. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * The machines of docs/operations/backup.md, all on this one: three servers of Debian's PostgreSQL, up to three members, and the operator. It runs a block
@@ -36,9 +37,9 @@ final class Site implements AutoCloseable {
         this.members = members;
     }
 
-    /** Makes the servers, and has {@code init} prepare the first. The others are stopped and are no standbys yet. */
+    /** Makes the servers, and has {@code init} prepare the first. The others are cloned as new servers are after a restore. */
     void makeServers() throws IOException {
-        Account.current().own(folder);
+        shell.install();
         for (int machine = 0; machine < MACHINES; machine++) {
             servers.add(HandMadeServer.start(programs, "unix_socket_directories = '" + folder + "'"));
         }
@@ -53,6 +54,10 @@ final class Site implements AutoCloseable {
                         servers.stream().map(HandMadeServer::address).collect(joining(",")),
                         String.join(",", members())));
         Account.current().own(folder.resolve("pgpass"));
+        on(
+                standbys(),
+                "grid-restore standby " + primary().address()
+                        + " throughline_127_0_0_1_$PGPORT; postgres_service start");
     }
 
     HandMadeServer primary() {
@@ -78,10 +83,20 @@ final class Site implements AutoCloseable {
         target = moment;
     }
 
+    /** Splits blocks where they go on at another machine. */
+    static List<String> steps(List<String> blocks) {
+        return blocks.stream()
+                .flatMap(Pattern.compile("(?m)^(?=# On )")::splitAsStream)
+                .toList();
+    }
+
     /** Returns what the blocks have printed. */
     String run(List<String> blocks) throws IOException {
         StringBuilder printed = new StringBuilder();
-        for (String block : blocks) {
+        for (String step : steps(blocks)) {
+            String block = step.replaceAll(
+                            "\\b5432\\b", String.valueOf(primary().port()))
+                    .replaceAll("\\b5544\\b", freePorts.get(2 * MACHINES).toString());
             String place = block.substring(0, block.indexOf('\n'));
             switch (place) {
                 case "# On the primary" -> printed.append(on(primary(), block));
@@ -124,12 +139,9 @@ final class Site implements AutoCloseable {
         names.put("PGBACKREST_LOCK_PATH", folder + "/locks");
         names.put("PGBACKREST_SPOOL_PATH", folder + "/spool");
         names.put("REPOSITORY", folder + "/repository");
-        names.put("PRIMARY_HOST", "127.0.0.1");
-        names.put("PRIMARY_PORT", String.valueOf(primary().port()));
-        names.put("STANDBY", "throughline_127_0_0_1_" + server.port());
-        names.put("TARGET", target);
-        names.put("COPY", folder + "/copy");
-        names.put("COPY_PORT", freePorts.get(2 * MACHINES).toString());
+        names.put("RELEASE", folder.toString());
+        names.put("PRIMARY", "127.0.0.1");
+        names.put("MOMENT", target);
         return shell.asServer(script, names);
     }
 
@@ -144,7 +156,7 @@ final class Site implements AutoCloseable {
     }
 
     String onOperatorsMachine(String script) throws IOException {
-        return shell.withJava(script, Map.of());
+        return shell.withJava(script, Map.of("PRIMARY", "127.0.0.1"));
     }
 
     @Override

@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# The steps of RestoredMomentsTest, on one server with Debian's layout. Each mark is a row, and names the moment after its commit.
+export PGDATA="$WORK/15/main" PGHOST="$WORK" PGUSER=postgres POSTGRESQL_CONF="$WORK/etc/postgresql.conf"
+export PGBACKREST_CONFIG=/dev/null PGBACKREST_STANZA=shard-1 PGBACKREST_REPO1_PATH="$WORK/repository" PGBACKREST_REPO1_RETENTION_FULL=9
+export PGBACKREST_PG1_PATH="$PGDATA" PGBACKREST_PG1_SOCKET_PATH="$WORK" PGBACKREST_PG1_PORT="$PGPORT" PGBACKREST_PG1_USER=postgres
+export PGBACKREST_LOCK_PATH="$WORK/locks" PGBACKREST_SPOOL_PATH="$WORK/spool" PGBACKREST_LOG_LEVEL_FILE=off
+export PGBACKREST_COMPRESS_TYPE=lz4 PGBACKREST_REPO1_BUNDLE=y PGBACKREST_START_FAST=y
+
+sql() { psql -qAt -c "$@"; }
+start() { pg_ctl start -s -l "$WORK/postgres.log" -o "-c config_file=$POSTGRESQL_CONF"; }
+mark() { sql "INSERT INTO marks VALUES ('$1')" && date -u '+%F %T.%6N+00' > "$1.moment"; }
+marks() { sql "SELECT 'marks: ' || string_agg(mark, '' ORDER BY mark) || '.' FROM marks" "$@"; }
+restore() { grid-restore shard "$(cat "$1.moment")" && start && marks; }
+copy() { grid-restore copy "$(cat "$1.moment")" --port "$COPY_PORT" && marks -h 127.0.0.1 -p "$COPY_PORT"; }
+look() { copy "$1" && grid-restore remove-copy; }
+refused() { if "$@"; then exit 1; else echo "exit code $?"; fi; }
+
+# pgBackRest knows a backup's end in whole seconds.
+backup() {
+  pgbackrest backup --type=full
+  local ended=$EPOCHSECONDS
+  until ((EPOCHSECONDS > ended)); do sleep 0.1; done
+}
+
+# The server becomes its own standby, so that the old timeline's last file is never archived under its own name.
+fail_over() {
+  pg_ctl stop -s -m immediate
+  touch "$PGDATA/standby.signal"
+  start
+  pg_ctl promote -s
+}
+
+create() {
+  initdb --no-sync --wal-segsize=1 -A trust -U postgres > /dev/null
+  mkdir etc
+  mv "$PGDATA"/{postgresql,pg_hba,pg_ident}.conf etc
+  printf '%s\n' 'local all all trust' 'host postgres all 127.0.0.1/32 trust' > etc/pg_hba.conf
+  printf '%s\n' "data_directory = '$PGDATA'" "hba_file = '$WORK/etc/pg_hba.conf'" "ident_file = '$WORK/etc/pg_ident.conf'" \
+    "external_pid_file = '$WORK/main.pid'" "unix_socket_directories = '$WORK'" "listen_addresses = ''" 'fsync = off' \
+    'autovacuum = off' 'archive_mode = on' "archive_command = 'pgbackrest archive-push %p'" >> "$POSTGRESQL_CONF"
+  echo latest > latest.moment
+  start
+  sql 'CREATE TABLE marks (mark text)'
+  pgbackrest stanza-create
+  backup
+}
