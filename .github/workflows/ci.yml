@@ -1,4 +1,4 @@
-# Runs the parts of .ci/run side by side, and .ci/soak each night.
+# Runs the parts of .ci/run side by side, builds the images, and runs .ci/soak each night.
 name: CI
 
 on:
@@ -41,13 +41,13 @@ jobs:
           apt-get install -y -qq --no-install-recommends git ca-certificates
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
 
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The linters and the tests of compatibility read earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
 
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
           key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
@@ -67,7 +67,7 @@ jobs:
 
       - name: Keep the reports
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.part }}
           if-no-files-found: ignore
@@ -78,17 +78,28 @@ jobs:
             target/soak
             **/target/grid-logs
 
+  # The tiers run in a container, which has no engine to build these.
+  images:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+
+      - run: docker compose --profile '*' build
+
   # This check needs the reports of all tiers.
   promises:
     needs: test
     if: github.event_name != 'schedule' && !inputs.soak
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
 
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: target/all-reports
 
