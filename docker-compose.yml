@@ -274,7 +274,7 @@ services:
   # http://127.0.0.1:3000, as admin; its password: docker compose run --rm secrets grafana
   grafana:
     <<: *service
-    image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.0}
+    image: ${GRAFANA_IMAGE:-grafana/grafana:12.4.16}
     user: "472:0"
     environment:
       GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/consoles/grafana.password

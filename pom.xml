@@ -67,8 +67,10 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.12</xz.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- 18.4.0 is the newest that exists for Linux and macOS on both processors. -->
-    <postgres-binaries.version>18.4.0</postgres-binaries.version>
+    <!-- Each platform has the newest build that could be resolved for it. The first is for Linux, on both processors. -->
+    <postgres-binaries.version>18.7.0</postgres-binaries.version>
+    <postgres-binaries.darwin-amd64.version>18.6.0</postgres-binaries.darwin-amd64.version>
+    <postgres-binaries.darwin-arm64v8.version>18.4.0</postgres-binaries.darwin-arm64v8.version>
     <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>2.0.0</json-schema-validator.version>
 

@@ -10,7 +10,7 @@ WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
     mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true -pl bench -am package
-# No container runs ./grid up, so its 95 MB of PostgreSQL stay out. For copied jars, Dockerfile.dockerignore sees to that.
+# No container runs ./grid up, so its builds of PostgreSQL stay out. For copied jars, Dockerfile.dockerignore sees to that.
 RUN rm bench/target/lib/embedded-postgres-binaries-* && install -d /jars && cp -r --parents grid-member/target/grid-member.jar grid-member/target/lib \
     bench/target/bench.jar bench/target/lib /jars
 
