@@ -3,7 +3,7 @@
   value:
     recovery:
       source: earlier
-      recoveryTarget: {targetTime: "@MOMENT@"}
+      recoveryTarget: {targetTime: "@MOMENT@"} # Without this line, the whole archive is replayed.
       database: throughline
       owner: throughline_owner
       secret: {name: throughline-owner}

@@ -1,0 +1,134 @@
+"""The decisions of the script restore. A script stands in for kubectl, because CloudNativePG needs a container engine."""
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+HERE = Path(__file__).resolve().parent
+EARLIER_RESTORE = "shard-1.20200201000000"
+COMMIT = "2020-01-31 14:04:59.5+00"
+KUBECTL = r"""#!/usr/bin/env bash
+echo "$*" >> calls
+case "$*" in
+  *" get deployments "*) echo "registry.invalid:5000/cloudnative-pg$OPERATOR" ;;
+  *firstRecoverabilityPoint*)
+    for folder in $BACKED_UP; do
+      [[ $* != *".${folder/./\\.}.first"* ]] || echo 2020-01-01T00:00:00Z
+    done ;;
+  *serverRecoveryWindow*) echo "$BACKED_UP" ;;
+  *.spec.plugins*) echo "$ARCHIVES_INTO" ;;
+  *.spec.replicas*) echo 3 ;;
+  *.status.phase*) echo "$RECOVERY" ;;
+  *pg_current_xact_id*) exit 1 ;;
+  *--dry-run*) sed -n 's/.*serverName, value: "\(.*\)"}/serverName: \1/p' backups/kustomization.yaml ;;
+  *" logs "*) echo "$LOG" ;;
+esac
+"""
+
+
+class LostShards:
+    """A copy of the script and its files, in front of shards that do not answer."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        shutil.copy(HERE / "restore", folder)
+        shutil.copytree(HERE / "backups", folder / "backups")
+        (folder / "kubectl").write_text(KUBECTL)
+        (folder / "kubectl").chmod(0o700)
+
+    def restore(self, moment: str, *other_shards: str, **cluster: str) -> subprocess.CompletedProcess[str]:
+        environment = {
+            "PATH": f"{self.folder}:{os.environ['PATH']}",
+            "SHARD_IS_LOST": "true",
+            "OPERATOR": ":1.29.2",
+            "BACKED_UP": "shard-1 shard-2",
+            "RECOVERY": "Succeeded",
+            "LOG": f'{{"record":{{"message":"last completed transaction was at log time {COMMIT}"}}}}',
+        } | cluster
+        command = ["./restore", ".", moment, "shard-1", *other_shards]
+        return subprocess.run(command, cwd=self.folder, env=environment, input="yes\n", capture_output=True, text=True, check=False)
+
+    def patched(self, path: str) -> Any:
+        patch = yaml.safe_load((self.folder / "backups" / "kustomization.yaml").read_text())["patches"][-1]["patch"]
+        return next(step["value"] for step in yaml.safe_load(patch) if step["path"] == path)
+
+    def source(self) -> str:
+        return self.patched("/spec/externalClusters")[0]["plugin"]["parameters"]["serverName"]
+
+    def members_were_stopped(self) -> bool:
+        return "--replicas 0\n" in (self.folder / "calls").read_text()
+
+    def members_were_started(self) -> bool:
+        return "apply -k .\n" in (self.folder / "calls").read_text()
+
+
+@pytest.fixture
+def shards(tmp_path: Path) -> LostShards:
+    return LostShards(tmp_path)
+
+
+def test_latest_replays_the_whole_archive_and_prints_each_last_commit(shards: LostShards) -> None:
+    run = shards.restore("latest", "shard-2")
+
+    assert run.returncode == 0, run.stderr
+    assert "recoveryTarget" not in shards.patched("/spec/bootstrap")["recovery"]
+    assert all(f"{shard} has replayed: {COMMIT}." in run.stdout for shard in ("shard-1", "shard-2"))
+    assert shards.members_were_started()
+
+
+def test_a_last_commit_that_no_log_names_is_called_unknown(shards: LostShards) -> None:
+    assert "has replayed: unknown" in shards.restore("latest", LOG="").stdout
+
+
+def test_a_failed_recovery_ends_the_wait_and_can_be_repeated_with_latest(shards: LostShards) -> None:
+    failed = shards.restore("2020-01-31T14:05:00Z", RECOVERY="Failed Running")
+
+    assert failed.returncode == 1
+    assert 'ask for "latest"' in failed.stderr
+    assert shards.patched("/spec/bootstrap")["recovery"]["recoveryTarget"] == {"targetTime": "2020-01-31T14:05:00Z"}
+    assert not shards.members_were_started()
+
+    assert shards.restore("latest").returncode == 0
+    assert shards.source() == "shard-1"
+
+
+@pytest.mark.parametrize(
+    ("moment", "folder"),
+    [("2020-01-31T14:05:00Z", "shard-1"), ("2020-02-02T00:00:00Z", EARLIER_RESTORE), ("latest", EARLIER_RESTORE)],
+)
+def test_a_moment_comes_from_its_own_folder_although_the_file_lacks_a_restore(shards: LostShards, moment: str, folder: str) -> None:
+    assert shards.restore(moment, BACKED_UP=f"shard-1 {EARLIER_RESTORE} eu-shard-1.20200201120000").returncode == 0
+    assert shards.source() == folder
+
+
+def test_latest_does_not_bring_back_the_rows_that_a_restore_has_undone(shards: LostShards) -> None:
+    assert shards.restore("2020-01-31T14:05:00Z").returncode == 0
+
+    assert "has no backup" in shards.restore("latest").stderr
+
+
+def test_latest_does_not_skip_a_folder_that_only_the_cluster_names(shards: LostShards) -> None:
+    assert f"{EARLIER_RESTORE} has no backup" in shards.restore("latest", ARCHIVES_INTO=EARLIER_RESTORE).stderr
+    assert not shards.members_were_stopped()
+
+
+@pytest.mark.parametrize("version", ["1.27.9", "1.28.3", "1.29.1"])
+def test_an_operator_that_can_drop_commits_is_refused(shards: LostShards, version: str) -> None:
+    assert "Upgrade it first" in shards.restore("latest", OPERATOR=f":{version}").stderr
+    assert not shards.members_were_stopped()
+
+
+@pytest.mark.parametrize("version", ["1.28.4", "1.29.10-ubi9", "1.30.0@sha256:12ab"])
+def test_a_mended_operator_is_accepted(shards: LostShards, version: str) -> None:
+    run = shards.restore("latest", OPERATOR=f":{version}")
+
+    assert (run.returncode, run.stderr) == (0, "")
+
+
+def test_an_operator_of_unknown_version_causes_a_warning(shards: LostShards) -> None:
+    assert "check it yourself" in shards.restore("latest", OPERATOR="@sha256:12ab").stderr
