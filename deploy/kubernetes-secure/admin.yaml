@@ -93,4 +93,5 @@ spec:
       ports:
         - {port: 5432, protocol: TCP}
         - {port: 5701, protocol: TCP}
+        - {port: 9187, protocol: TCP}
         - {port: 9701, protocol: TCP}

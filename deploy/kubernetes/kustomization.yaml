@@ -8,6 +8,7 @@ resources:
   - shard-1.yaml
   - shard-2.yaml
   - services.yaml
+  - update-policy.yaml
   - members.yaml
 # There are no backups until you name a bucket in backups/bucket.yaml, and enable these lines:
 # components:

@@ -10,10 +10,13 @@ spec:
   serviceName: members
   replicas: 3
   # All at once at the first start: a member is ready only when it hears a majority, so the first would be waited for in
-  # vain. An update still replaces one at a time, and waits until it is ready.
+  # vain. An update still replaces one at a time, and update-policy.yaml makes it wait for all the others.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
+    # Without this block, a pod that is deleted ahead of its turn comes back in the old revision, so the update could not mend it.
+    rollingUpdate:
+      partition: 0
   # A member that has just joined is ready for a moment before partitions begin to move to it.
   minReadySeconds: 10
   selector:

@@ -67,6 +67,9 @@ spec:
       ports:
         - port: 5432
           protocol: TCP
+        # The age of the last backup is among the primary's metrics.
+        - port: 9187
+          protocol: TCP
     # Names. A name server on each machine has an address of its own (ipBlock: {cidr: 169.254.20.10/32}).
     - to:
         - namespaceSelector:
@@ -98,6 +101,9 @@ spec:
               app.kubernetes.io/component: member
       ports:
         - port: 5432
+          protocol: TCP
+        # The age of the last backup is among the primary's metrics.
+        - port: 9187
           protocol: TCP
     # Applications that use the resilient map.
     - from:

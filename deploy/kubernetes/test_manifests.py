@@ -241,6 +241,22 @@ def test_a_member_has_the_time_to_leave_in_order() -> None:
     assert POD["terminationGracePeriodSeconds"] >= 2 * handing_over + 15
 
 
+def test_systemd_gives_a_member_as_long_to_leave() -> None:
+    unit = (PROJECT / "release" / "systemd" / "throughline-member.service").read_text()
+
+    assert f"TimeoutStopSec={POD['terminationGracePeriodSeconds']}" in unit.splitlines()
+
+
+def test_the_policy_for_updates_is_bound_to_the_members() -> None:
+    binding = MANIFESTS["ValidatingAdmissionPolicyBinding/throughline-member-updates"]["spec"]
+    policy = MANIFESTS[f"ValidatingAdmissionPolicy/{binding['policyName']}"]["spec"]
+
+    assert binding["validationActions"] == ["Deny"]
+    assert MANIFESTS[f"{policy['paramKind']['kind']}/{binding['paramRef']['name']}"] is MEMBERS
+    assert policy["matchConstraints"]["objectSelector"] == MEMBERS["spec"]["selector"]
+    assert MEMBERS["spec"]["updateStrategy"]["rollingUpdate"] == {"partition": 0}
+
+
 def test_a_member_runs_under_an_init_process_so_that_its_watchdog_can_kill_it() -> None:
     assert POD["containers"][0]["command"][:4] == ["tini", "-s", "--", "java"]
 
@@ -400,6 +416,23 @@ def test_every_shard_archives_into_the_bucket_and_has_a_schedule(name: str) -> N
     assert schedule["cluster"] == {"name": shard}
     assert (schedule["method"], schedule["pluginConfiguration"]) == ("plugin", {"name": plugin["name"]})
     assert len(schedule["schedule"].split()) == 6
+
+
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_a_shard_tells_the_interval_of_its_schedule(name: str) -> None:
+    schedule = BACKUPS[f"ScheduledBackup/{CLUSTERS[name]['metadata']['name']}"]["spec"]["schedule"]
+
+    assert re.fullmatch(r"\d+ \d+ \d+ \* \* \*", schedule)
+    assert archiving(name)["spec"]["postgresql"]["parameters"]["throughline.backup_hours"] == "24"
+
+
+def test_members_and_the_admin_pod_reach_the_metrics_with_the_last_backup() -> None:
+    metrics = {"port": 9187, "protocol": "TCP"}
+    members, shards = (MANIFESTS[f"NetworkPolicy/{name}"]["spec"] for name in ("members", "shards"))
+
+    assert [{"podSelector": shards["podSelector"]}] in [rule["to"] for rule in members["egress"] if metrics in rule["ports"]]
+    assert [{"podSelector": members["podSelector"]}] in [rule["from"] for rule in shards["ingress"] if metrics in rule["ports"]]
+    assert metrics in SECURE["NetworkPolicy/from-admin"]["spec"]["ingress"][0]["ports"]
 
 
 def test_no_policy_keeps_a_shard_from_its_bucket() -> None:

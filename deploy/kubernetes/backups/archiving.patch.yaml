@@ -10,6 +10,10 @@
 - op: add
   path: /spec/postgresql/parameters/throughline.has_archive
   value: "on"
+# The interval of schedules.yaml, by which doctor and the alerts tell that a backup is late.
+- op: add
+  path: /spec/postgresql/parameters/throughline.backup_hours
+  value: "24"
 # If all servers of a shard are lost, the writes of this period are lost with them. CloudNativePG's default is five minutes.
 - op: add
   path: /spec/postgresql/parameters/archive_timeout

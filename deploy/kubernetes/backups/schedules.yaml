@@ -1,4 +1,5 @@
 # A backup of each shard at once, and then every night. The first field of a schedule is the second.
+# If you change the interval, also change throughline.backup_hours in archiving.patch.yaml.
 apiVersion: postgresql.cnpg.io/v1
 kind: ScheduledBackup
 metadata:
