@@ -58,6 +58,11 @@ BEGIN
 END
 $$;
 
+-- The partitions whose rows a restored shard lacks, which missing.sql sets. Unlike a table, this becomes a constant in its callers'
+-- plans, and logical subscribers need no copy of it.
+CREATE OR REPLACE FUNCTION throughline.missing_partitions() RETURNS integer[] LANGUAGE sql STABLE
+AS $$ SELECT '{}'::integer[] $$;
+
 -- Fails unless this shard serves all these partitions. A stable function sees the snapshot of the query that calls it.
 CREATE OR REPLACE FUNCTION throughline.require_partitions(wanted integer[]) RETURNS boolean LANGUAGE plpgsql STABLE
 SET search_path = pg_catalog, pg_temp AS $$
@@ -69,6 +74,12 @@ BEGIN
         IF here[partition + 1] IS NOT TRUE THEN
             RAISE EXCEPTION USING ERRCODE = '55TL1', MESSAGE = format('partition %s is not on this shard', partition),
                 HINT = 'The table throughline.shard_map names its shard.';
+        ELSIF partition = ANY (throughline.missing_partitions()) THEN
+            -- Clients show only an error's first line, so the way out is not a hint.
+            RAISE EXCEPTION USING ERRCODE = 'TL001', MESSAGE = format(
+                'the rows of partition %s are missing since a restore. Import them or accept their loss, and then run '
+                '''grid-member migrate --reopen %s'' (docs/operations/backup.md)',
+                partition, (SELECT shards[owners[partition + 1]] FROM throughline.routes));
         END IF;
     END LOOP;
     RETURN true;
@@ -95,7 +106,7 @@ $$;
 
 -- Whoever may use the schema may read the routes. Members may also finish a change that has been decided.
 GRANT SELECT ON throughline.routes, throughline.next_routes TO PUBLIC;
-GRANT EXECUTE ON FUNCTION throughline.first_epoch, throughline.require_partitions, throughline.hold_partition TO PUBLIC;
+GRANT EXECUTE ON FUNCTION throughline.first_epoch, throughline.missing_partitions, throughline.require_partitions, throughline.hold_partition TO PUBLIC;
 REVOKE ALL ON FUNCTION throughline.adopt_routes FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION throughline.adopt_routes TO "${member_role}";
 

@@ -57,6 +57,9 @@ class MovableShards:
             self.set_routes(shard, 1, SOURCE)
             self.end_sessions(shard)
 
+    def set_missing(self, partitions: list[int]) -> None:
+        self.sql[SOURCE].execute(_script("routes/missing.sql").replace("${partitions}", ",".join(map(str, partitions))))
+
     def end_sessions(self, shard: str) -> None:
         self.sql[shard].execute(f"SELECT pg_terminate_backend(pid, 60000) {SESSIONS}")
 

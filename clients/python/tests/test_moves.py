@@ -179,3 +179,19 @@ def test_an_idle_client_and_one_with_an_outdated_file_learn_that_all_shards_are_
         connect(maps={"mine": {"table": "mine", "shard": RECEIVER}})
     with pytest.raises(throughline.SettingsError, match=r"maps\.mine\.shard is missing"):
         connect(maps={"mine": {"table": "mine"}}, shards={"shard-3": {"hosts": database.hosts["shard-3"]}})
+
+
+def test_a_missing_partition_is_refused_until_it_is_reopened(connect, database, shards, key):
+    database.enable()
+    kv = connect().map("kv")
+    other = next(each for each in iter(fresh_key, None) if shards.partition(each) != shards.partition(key))
+    kv.put_if_absent(key, "old")
+    database.set_missing([shards.partition(key)])
+
+    for call in (lambda: kv.get(key), lambda: kv.replace(key, "old", "new")):
+        with pytest.raises(throughline.RefusedError, match=r"--reopen shard-1.*Try again after that"):
+            call()
+    assert kv.put_if_absent(other, "served").applied
+
+    database.set_missing([])
+    assert kv.replace(key, "old", "new").applied

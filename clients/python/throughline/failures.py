@@ -175,9 +175,7 @@ class Patience:
             may_be_stored,
             "DATABASE_REFUSED",
             f"PostgreSQL refused it with SQLState {failure.sqlstate}: {_first_line(failure)}",
-            "Check the server's disk, memory and log, and the table's triggers."
-            if str(failure.sqlstate).startswith(("53", "58"))
-            else "Correct the row, the table or the role's rights.",
+            _way_out_of_refusal(str(failure.sqlstate)),
         )
 
     def denied(self, denial: Denial, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
@@ -240,6 +238,14 @@ class Patience:
         if may_be_stored:
             return self.operation.unknown(code, f"{what}; an earlier try got no answer", way_out)
         return self.operation.refused(code, what, way_out)
+
+
+def _way_out_of_refusal(state: str) -> str:
+    if state == "TL001":  # The partition is missing since a restore, and the shard's message names the way out.
+        return "Try again after that."
+    if state.startswith(("53", "58")):
+        return "Check the server's disk, memory and log, and the table's triggers."
+    return "Correct the row, the table or the role's rights."
 
 
 def _first_line(failure: Optional[psycopg.Error]) -> str:

@@ -15,6 +15,7 @@ import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.settings.SecureSettings;
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.ShardFault;
 import io.throughline.mapstore.shard.ShardLook;
 import io.throughline.mapstore.shard.ShardProbe;
@@ -55,7 +56,7 @@ public final class Inspection {
      *
      * <ul>
      *   <li>{@code replication}: a write would not be durable. It is refused, unless {@link GridConfig#acknowledgesDegraded}.
-     *   <li>{@code standbys}, {@code primary}, {@code tables}, {@code disk}: a write waits or is refused.
+     *   <li>{@code standbys}, {@code primary}, {@code tables}, {@code disk}, {@code restore}: a write waits or is refused.
      *   <li>{@code durability}: a write is acknowledged, and a power cut can take it.
      *   <li>{@code quorum}, which only costs speed: a receiver that is no standby is in the quorum beside a standby.
      * </ul>
@@ -67,6 +68,10 @@ public final class Inspection {
         for (ShardFault fault : ShardProbe.faults(primary, config)) {
             Level level = fault.effect() == ShardFault.Effect.SLOW ? Level.COSTS_SPEED : Level.BREAKS_PROMISE;
             findings.add(new Finding(level, shard, fault.check(), fault.text()));
+        }
+        MissingPartitions missing = MissingPartitions.read(primary);
+        if (!missing.isEmpty()) {
+            findings.add(new Finding(Level.BREAKS_PROMISE, shard, "restore", missing.describe()));
         }
         DiskSettings.faults(primary, config.durability())
                 .forEach(fault -> findings.add(new Finding(Level.BREAKS_PROMISE, shard, "durability", fault)));

@@ -72,6 +72,15 @@ public final class ShardServers {
         return RestoredShard.accept(config, SchemaMigration.ownerOf(config, owner), shard, dryRun);
     }
 
+    /**
+     * Lets applications use the partitions that {@link #acceptRestored} has found missing, and says so in a sentence.
+     *
+     * @param owner null takes the migration section of the configuration
+     */
+    public static String reopen(GridConfig config, @Nullable MigrationConfig owner, String shard, boolean dryRun) {
+        return RestoredShard.reopen(config, SchemaMigration.ownerOf(config, owner), shard, dryRun);
+    }
+
     /** Whether the first shard says that the password of the members' role is wrong. */
     public static boolean rejectsPassword(GridConfig config) {
         return ServerCheck.rejectsPassword(config);

@@ -90,12 +90,22 @@ final class MigrateCommand implements Callable<Integer> {
                     "Only take back a shard that was restored from before a move, although it lacks rows. Read docs/operations/backup.md first.")
     private @Nullable String restored;
 
+    @Option(
+            names = "--reopen",
+            paramLabel = "SHARD",
+            description =
+                    "Only let applications use the partitions that --accept-restored found missing. Rows that you have not imported are lost.")
+    private @Nullable String reopened;
+
     @Override
     public Integer call() {
         MemberLog.configure(LogFormat.PLAIN, "migrate", Map.of());
         try {
             Path file = config.resolve("throughline.yaml");
             MigrationConfig owner = passwordFile == null ? null : MigrationConfig.of(user, passwordFile);
+            if (reopened != null) {
+                return reopen(file, owner, reopened);
+            }
             if (restored != null) {
                 ShardServers.acceptRestored(new GridConfigReader().read(file), owner, restored, dryRun)
                         .forEach(System.out::println);
@@ -126,6 +136,16 @@ final class MigrateCommand implements Callable<Integer> {
         GridConfig grid = new GridConfigReader().read(file);
         ShardServers.migrateForReadySubscribers(grid, owner);
         return grid;
+    }
+
+    private int reopen(Path file, @Nullable MigrationConfig owner, String shard) {
+        if (restored != null || removeTriggers) {
+            MemberCommand.complain(
+                    "--reopen does not go with --accept-restored or --remove-triggers. Nothing was changed.");
+            return ExitCode.USAGE.status();
+        }
+        System.out.println(ShardServers.reopen(new GridConfigReader().read(file), owner, shard, dryRun));
+        return 0;
     }
 
     private int removeTriggers(Path file, @Nullable MigrationConfig owner) {

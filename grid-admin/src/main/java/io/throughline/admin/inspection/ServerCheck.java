@@ -37,6 +37,7 @@ import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.StoredShards;
 import io.throughline.mapstore.shard.Archiving;
 import io.throughline.mapstore.shard.BaseBackups;
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -345,6 +346,12 @@ public final class ServerCheck {
                     MoveState.read(connection).ifPresent(moves::add);
                     enabled = RoutesSetup.isComplete(connection);
                 }
+            }
+        }
+        if (thorough) {
+            MissingPartitions missing = MissingPartitions.read(connection);
+            if (!missing.isEmpty()) {
+                fault(where, "restore", missing.describe());
             }
         }
         MapChecks maps = MapChecks.on(connection, config, shard);

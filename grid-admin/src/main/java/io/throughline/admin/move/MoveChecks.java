@@ -3,6 +3,7 @@ package io.throughline.admin.move;
 import io.throughline.admin.drift.Drift;
 import io.throughline.admin.drift.ShardDescription;
 import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -77,6 +78,10 @@ final class MoveChecks {
 
     static List<String> obstacles(Session source, Session receiver) throws SQLException {
         List<String> reasons = new ArrayList<>();
+        MissingPartitions missing = source.call(MissingPartitions::read);
+        if (!missing.isEmpty()) {
+            reasons.add(source.shard() + ": " + missing.describe() + ".");
+        }
         Set<String> twins =
                 MovedTable.allOn(receiver).stream().map(MovedTable::schema).collect(Collectors.toSet());
         for (MovedTable table : MovedTable.allOn(source)) {

@@ -7,6 +7,7 @@ import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.shard.MissingPartitions;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,6 +71,10 @@ public record Failure(WriteStatus outcome, String code, String message) {
     public boolean dependsOnOtherRows() {
         return Set.of(FOREIGN_KEY_VIOLATION, UNIQUE_VIOLATION, EXCLUSION_VIOLATION)
                 .contains(sqlState());
+    }
+
+    public boolean isOfMissingPartition() {
+        return sqlState().equals(MissingPartitions.REFUSED);
     }
 
     public boolean violatesForeignKey() {

@@ -4,6 +4,7 @@ import io.throughline.admin.Poolers;
 import io.throughline.admin.ShardRecords;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.routing.RoutesTable;
+import io.throughline.mapstore.shard.MissingPartitions;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
@@ -22,10 +23,11 @@ public final class ServerErrors {
         return !state.isEmpty() && !state.startsWith("08") && !state.startsWith("57P");
     }
 
-    /** Whether trying again is useless until somebody changes a password, pg_hba.conf, a right, throughline.yaml or a pooler. */
+    /** Whether trying again is useless until somebody changes a password, pg_hba.conf, a right, throughline.yaml or a pooler, or reopens partitions. */
     public static boolean isLasting(SQLException failure) {
         return state(failure).startsWith("28")
-                || Set.of("3D000", "42501", ShardRecords.WRONG_FILE).contains(state(failure))
+                || Set.of("3D000", "42501", ShardRecords.WRONG_FILE, MissingPartitions.REFUSED)
+                        .contains(state(failure))
                 || Poolers.isRefusal(failure);
     }
 

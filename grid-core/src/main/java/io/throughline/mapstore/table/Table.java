@@ -245,8 +245,11 @@ public interface Table {
                 throws SQLException;
     }
 
-    /** Maintains the ends of a plain map's rows. Both methods work on all maps in the table, and wait for no row lock and no standby. */
+    /** Maintains the ends of a plain map's rows. The methods work on all maps in the table. Those with a connection wait for no row lock and no standby. */
     interface Lifetimes {
+
+        /** Follows {@link Batches#put} of a writer that does not know the map's lifetime, and leaves the rows to {@link #complete}. */
+        Sql leaveIncomplete(List<RowWrite> rows);
 
         /**
          * Moves the ends of entries that were read, as far as their max-idle times allow. Returns those whose rows were locked.

@@ -178,6 +178,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
             WriterStamp stamp = writer.authorize(connection.jdbc());
             loads = Lists.filter(
                     owedNothing(gathered), load -> writer.routes().serves(stamp, load.map(), load.partition()));
+            loads = MissingRows.refuse(loads, writer, connection.jdbc());
             if (loads.isEmpty()) {
                 return SendResult.ENDED;
             }

@@ -183,6 +183,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             skipGuard.check(connection.jdbc(), gathered);
             rows = wanted(gathered);
             WriterStamp stamp = writer.authorize(connection.jdbc());
+            int wanted = rows.size();
+            rows = MissingRows.refuse(rows, writer, connection.jdbc());
+            int toSend = gathered.size() - (wanted - rows.size());
             // Looked at again: what became ours meanwhile has duties that were not yet done.
             rows = Lists.filter(
                     mine(rows),
@@ -190,10 +193,10 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
                             && writer.routes().serves(stamp, row.map(), row.partition())
                             && row.beginSend());
             if (rows.isEmpty()) {
-                return SendResult.FAILED;
+                return toSend == 0 ? SendResult.ENDED : SendResult.FAILED;
             }
             SendResult result = execute(connection, rows, stamp);
-            return result == SendResult.ENDED && rows.size() < gathered.size() ? SendResult.FAILED : result;
+            return result == SendResult.ENDED && rows.size() < toSend ? SendResult.FAILED : result;
         } catch (NotAllowedException notAllowed) {
             return notAllowed(rows, notAllowed);
         } catch (SQLException failure) {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.Receipts;
 import io.throughline.mapstore.statement.WriterRow;
@@ -29,6 +30,7 @@ final class OwnWriterRow {
     private volatile boolean fenced;
     private volatile boolean left;
     private volatile BatchRights rights = BatchRights.ALL;
+    private volatile MissingPartitions missing = MissingPartitions.NONE;
     private volatile long receiptsPurgedUntil;
 
     OwnWriterRow(String shard, UUID self, Membership membership, Consumer<String> whenFenced) {
@@ -68,6 +70,10 @@ final class OwnWriterRow {
         if (row.fenced()) {
             throw markFenced();
         }
+        // Whoever declares partitions missing fences all writers. So from here on, the list can only shrink.
+        if (!readMissing(connection).isEmpty()) {
+            log.warn("{}: {}.", shard, missing.describe());
+        }
         WriterStamp first = new WriterStamp(self, row.epoch());
         stamp = first;
         return first;
@@ -88,6 +94,16 @@ final class OwnWriterRow {
                             + " Grant SELECT on pg_locks and EXECUTE on pg_lock_status and pg_advisory_xact_lock to its role, and restart it.",
                     shard);
         }
+    }
+
+    MissingPartitions missing() {
+        return missing;
+    }
+
+    MissingPartitions readMissing(Connection connection) throws SQLException {
+        MissingPartitions found = MissingPartitions.read(connection);
+        missing = found;
+        return found;
     }
 
     BatchRights rights() {

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
@@ -178,6 +179,16 @@ public final class ShardWriter {
     /** It is known once {@link #authorize} has returned. */
     public BatchRights rights() {
         return session().ownRow().rights();
+    }
+
+    /** They are known once {@link #authorize} has returned, and may have been reopened since. */
+    public MissingPartitions missing() {
+        return session().ownRow().missing();
+    }
+
+    /** Brings {@link #missing} up to date. */
+    public MissingPartitions readMissing(Connection connection) throws SQLException {
+        return session().ownRow().readMissing(connection);
     }
 
     public ShardRoutes routes() {

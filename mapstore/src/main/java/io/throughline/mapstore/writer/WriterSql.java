@@ -24,8 +24,12 @@ final class WriterSql {
     /** A batch that hangs in the database holds its writer's row, and its hang must not become ours. */
     private static final String SHORT_LOCK_WAIT = "BEGIN; SET LOCAL lock_timeout = '2s';\n";
 
-    /** The nil UUID says that this member follows the routes, which sql/routes/routes.sql demands. It needs no new column. */
+    /**
+     * The nil UUID says that this member follows the routes, which sql/routes/routes.sql demands. It needs no new column. The setting is
+     * for sql/routes/missing_guards.sql.
+     */
     private static final String REGISTER = SHORT_LOCK_WAIT + """
+            SET LOCAL throughline.refuses_missing = on;
             INSERT INTO throughline.writer (member, address, fenced_by) VALUES (?, ?, '00000000-0000-0000-0000-000000000000')
             ON CONFLICT (member) DO NOTHING;
             INSERT INTO throughline.writer_seen (member, seen_at) VALUES (?, clock_timestamp())

@@ -22,6 +22,7 @@ import io.throughline.cli.transfer.importing.EntryDecoder;
 import io.throughline.cli.transfer.importing.ExpiryDecoder;
 import io.throughline.cli.transfer.importing.ImportFile;
 import io.throughline.cli.transfer.importing.ImportJob;
+import io.throughline.cli.transfer.importing.MissingRowsWriter;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
@@ -277,12 +278,13 @@ public @Command(
                 .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
         warnOfIdleOptions(screen, wanted, table, csv, !keyFields.isEmpty());
         HazelcastInstance client = running.connect();
-        try {
+        try (MissingRowsWriter missingRows = new MissingRowsWriter(running.config(), table)) {
             running.requireStored(client, target.name());
             ImportJob job = new ImportJob(
                     new ImportFile(file, wanted, encoding, decoder, csv, limit, keyFields),
                     client,
                     target,
+                    missingRows,
                     new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
                     screen::sayRaw,
                     ProgressLine.onStandardError());

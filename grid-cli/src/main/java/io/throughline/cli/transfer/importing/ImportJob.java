@@ -54,10 +54,17 @@ public final class ImportJob {
             ImportFile file,
             HazelcastInstance client,
             GridMapConfig map,
+            MissingRowsWriter missingRows,
             Options options,
             Consumer<String> say,
             ProgressLine progress) {
-        this(file, map.name(), new MapSink(client, client.getMap(map.name()), map.isPlain()), options, say, progress);
+        this(
+                file,
+                map.name(),
+                new RestoringSink(new MapSink(client, client.getMap(map.name()), map.isPlain()), missingRows),
+                options,
+                say,
+                progress);
     }
 
     ImportJob(ImportFile file, String map, Sink sink, Options options, Consumer<String> say, ProgressLine progress) {

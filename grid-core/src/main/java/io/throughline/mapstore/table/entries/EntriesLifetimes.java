@@ -5,6 +5,7 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.ServedRows;
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -65,6 +66,16 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
                                   ELSE 0 END, ?::bigint) AS given (ttl, idle))
             WHERE ctid = ANY (ARRAY(
                 SELECT ctid FROM {table} WHERE ctid = ANY (?::tid[]) AND num_nulls(max_idle_ms) = 1<< AND (map = ?) IS TRUE>> AND %s FOR NO KEY UPDATE SKIP LOCKED))""";
+
+    private static final String LEAVE_INCOMPLETE = """
+            UPDATE {table} SET ttl_ms = nullif(ttl_ms, 0), max_idle_ms = NULL
+            FROM unnest(<<?::text[], >>?::{key}[]) AS wanted (<<wanted_map, >>wanted_key)
+            WHERE <<map = wanted_map AND >>key = wanted_key AND %s""".formatted(SqlTerms.MAY_WRITE);
+
+    @Override
+    public Sql leaveIncomplete(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(layout.fill(LEAVE_INCOMPLETE)), rows);
+    }
 
     @Override
     public List<RowAddress> renew(Connection connection, List<RowAddress> rows) throws SQLException {

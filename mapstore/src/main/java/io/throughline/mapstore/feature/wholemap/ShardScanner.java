@@ -15,6 +15,7 @@ import io.throughline.mapstore.routing.LiveRoutes;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
+import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
@@ -192,7 +193,9 @@ public final class ShardScanner implements AutoCloseable {
                     map,
                     ErrorCode.DATABASE_REFUSED,
                     "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage()
-                            + ". Correct the table or the role's rights.",
+                            + (MissingPartitions.REFUSED.equals(failure.getSQLState())
+                                    ? "."
+                                    : ". Correct the table or the role's rights."),
                     failure);
         }
         if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
