@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.correction.record;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.impl.SerializationConstants;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -157,12 +158,20 @@ final class RowDecides implements Route {
         if (state.getOperation() instanceof ReplaceIfSameOperation
                 && arguments.store().storesText()) {
             Record<?> record = GridRecordStore.of(state).getRecord(state.getKey());
-            if (record != null && arguments.service().toData(record.getValue()).equals(state.getExpect())) {
+            if (record != null
+                    && isText(record.getValue())
+                    && arguments.service().toData(record.getValue()).equals(state.getExpect())) {
                 assumed = Fingerprint.of(arguments.value(record.getValue()));
                 return usual.inPlaceOf(hazelcasts);
             }
         }
         return round(allKeys());
+    }
+
+    /** A putTransient may have left any type in memory, and what is thrown outside a step never reaches the caller. */
+    private static boolean isText(Object value) {
+        return value instanceof String
+                || (value instanceof Data data && data.getType() == SerializationConstants.CONSTANT_TYPE_STRING);
     }
 
     private List<Data> allKeys() {

@@ -79,6 +79,7 @@ class RowDecidesTest {
             + Shop.map("records", "value-format: columns", "whole-map-calls: memory") + """
               kept: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}
               expiring: {value-format: binary, outside-writes: seen-at-once, entry-ttl: row}
+              texts: {value-format: text, outside-writes: seen-at-once, entry-ttl: row}
               "shared*": {schema: shared, value-format: json, outside-writes: seen-at-once}
             partitions: 4
             write: {timeout: 90s, queue-limit: 8, batch-limit: 8}
@@ -235,6 +236,28 @@ class RowDecidesTest {
         racing(add(kind, 10), Executors.callable(() -> map.removeAll(Predicates.equal("n", -9))));
 
         assertThat(row(kind, key)).containsExactly("1");
+    }
+
+    @Test
+    void a_replace_does_not_take_a_transient_value_for_the_row() {
+        IMap<String, Object> map = client.getMap("texts");
+        map.set(key, "0");
+
+        for (Object value : List.of("7", "0".getBytes(StandardCharsets.UTF_8), 7)) {
+            map.putTransient(key, value, 1, TimeUnit.HOURS);
+            assertThat(map.replace(key, value, "1")).isFalse();
+        }
+        assertThat(map.get(key)).isEqualTo("0");
+    }
+
+    @Test
+    void a_replace_of_cached_text_does_not_revive_an_expired_row() throws Exception {
+        IMap<String, Object> map = client.getMap("texts");
+        map.set(key, "0");
+
+        String expire = "UPDATE texts.entries SET expires_at = now() WHERE key = '" + key + "'";
+        assertThat(racing(expire, () -> map.replace(key, "0", "1"))).isFalse();
+        assertThat(map.get(key)).isNull();
     }
 
     @Test
