@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -67,7 +68,15 @@ record Invocation(CommandLine root, String program, String option, String folder
         boolean addsFolder = isToBeTyped
                 && command.getCommandSpec().optionsMap().containsKey(option)
                 && !NEEDS_NO_FOLDER.matcher(arguments).find();
-        return program + " " + arguments + (addsFolder ? " " + option + " " + folder : "");
+        return program + " " + (addsFolder ? withFolder(command, arguments) : arguments);
+    }
+
+    /** A hint may end with an option whose value the user has to add. */
+    private String withFolder(CommandLine command, String arguments) {
+        int space = arguments.lastIndexOf(' ');
+        OptionSpec last = command.getCommandSpec().optionsMap().get(arguments.substring(space + 1));
+        int end = last != null && last.arity().min() > 0 ? space : arguments.length();
+        return arguments.substring(0, end) + " " + option + " " + folder + arguments.substring(end);
     }
 
     boolean wouldChange(String text) {

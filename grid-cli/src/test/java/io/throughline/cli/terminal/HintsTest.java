@@ -28,6 +28,8 @@ class HintsTest {
     --dir    | Run './grid users setup'              | Run 'grid users setup --dir g'
     --dir    | "  ./grid put kv a b && ./grid top"   | "  grid put kv a b --dir g && grid top --dir g"
     --dir    | "  ./grid get m '[1, 2]'    # or"     | "  grid get m '[1, 2]' --dir g    # or"
+    --dir    | './grid up --heap'                    | 'grid up --dir g --heap'
+    --dir    | './grid up --secure'                  | 'grid up --secure --dir g'
     --dir    | './grid size', './grid up --help'     | 'grid size', 'grid up --help'
     --dir    | './grid secure --config c'            | 'grid secure --config c'
     --dir    | an old ./grid up runs: './grid down'  | an old grid up runs: 'grid down --dir g'
