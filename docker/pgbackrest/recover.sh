@@ -14,7 +14,8 @@ lock_work() {
 }
 
 discard() {
-  ! is_running "$folder" || pg_ctl stop --silent --pgdata "$folder" --mode immediate
+  # In a half-unpacked folder, pg_ctl would follow data_directory in postgresql.conf to the shard's own server.
+  [ ! -f "$folder/PG_VERSION" ] || ! is_running "$folder" || pg_ctl stop --silent --pgdata "$folder" --mode immediate
   rm -rf "$folder"
 }
 
@@ -99,6 +100,9 @@ recover() {
   read -r label first _ <<< "$backups"
   # This is nearly always the right backup, and the archive cannot be read without one.
   unpack "$label"
+  # A copy may be of a shard that has no server any more.
+  [ "$action" = copy ] || is_same_shard \
+    || fail "The backups of $shard are not those of $PGDATA. Correct PGBACKREST_STANZA. If the server is new, stop it and move that folder away." 2
   [ -f "$config" ] || config="$folder/postgresql.conf"
   [ -f "$config" ] || fail "Neither this server nor the backup has a postgresql.conf. Put it back, or set POSTGRESQL_CONF." 2
   echo 'local all all trust' > "$work/pg_hba.conf"

@@ -7,7 +7,7 @@ find_server() {
   local version program
   version="$(cat "$PGDATA/PG_VERSION" 2> /dev/null || basename "$(dirname "$PGDATA")")"
   command -v pg_ctl > /dev/null || PATH="/usr/lib/postgresql/$version/bin:$PATH"
-  for program in pgbackrest postgres psql pg_ctl pg_controldata pg_waldump; do
+  for program in pgbackrest postgres psql pg_ctl pg_controldata pg_isready pg_waldump; do
     command -v "$program" > /dev/null || fail "$program is not on the PATH. Install it, or add its folder." 2
   done
   config="$PGDATA/postgresql.conf"
@@ -22,12 +22,20 @@ is_running() { pg_ctl status --pgdata "$1" &> /dev/null; }
 setting() { postgres -C "$1" -D "$(dirname "$config")" -c config_file="$config"; }
 control_value() { LC_ALL=C pg_controldata "$1" | sed -n "s/^$2: *//p"; }
 
+# Fails if $folder is of another shard than PGDATA. A lost PGDATA fits any.
+is_same_shard() {
+  local own
+  own="$(control_value "$PGDATA" 'Database system identifier' 2> /dev/null || true)"
+  [[ -z $own || $own = "$(control_value "$folder" 'Database system identifier')" ]]
+}
+
 # Prints primary, standby or stopped.
 server_role() {
   local answer
-  is_running "$PGDATA" || { echo stopped && return; }
+  # A mistyped PGDATA looks like a lost one, and its restore would leave the real server as it is.
+  is_running "$PGDATA" || pg_isready --quiet || { echo stopped && return; }
   answer="$(query "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END, current_setting('data_directory')")" \
-    || fail "The server in $PGDATA runs, but does not answer. Set PGHOST, PGPORT and PGUSER for its superuser, or stop it."
+    || fail "A server runs, but does not answer. Set PGHOST, PGPORT and PGUSER for the superuser of the one in $PGDATA, or stop it."
   [ "${answer#*|}" -ef "$PGDATA" ] || fail "PGHOST and PGPORT lead to the server in ${answer#*|}, but PGDATA is $PGDATA." 2
   echo "${answer%%|*}"
 }

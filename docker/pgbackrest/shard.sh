@@ -6,6 +6,8 @@ prepare_replacement() {
     fail "A restore renames $PGDATA, so it must be no mount point, and $(id -un) must be able to write to the folder above it." 2
   fi
   [[ -n $patroni || ! -f $PGDATA/patroni.dynamic.json ]] || fail "Patroni runs this server. Use: run-patroni restore MOMENT" 2
+  [[ -n $patroni || -f $PGDATA/PG_VERSION || -z $(ls -A "$PGDATA" 2> /dev/null) ]] \
+    || fail "$PGDATA is no data folder, because it lacks PG_VERSION. Correct PGDATA, or move a damaged folder away." 2
   refuse_tablespaces
   folder="$PGDATA.restored" work="$PGDATA.recovery"
   [ -z "$patroni" ] || work="$RUN_DIR/recovery"
@@ -19,12 +21,8 @@ primary_settings() {
 
 # Leaves a stopped primary on a new timeline in $folder.
 recover_primary() {
-  local own
-  own="$(control_value "$PGDATA" 'Database system identifier' 2> /dev/null || true)"
   echo "Restoring $shard to $moment."
   recover primary_settings
-  [[ -z $own || $own = "$(control_value "$folder" 'Database system identifier')" ]] \
-    || fail "The backups of $shard are not those of $PGDATA. Correct PGBACKREST_STANZA. If the server is new, stop it and move that folder away." 2
   # This commit tells later restores when the timeline began.
   ask 'SELECT pg_current_xact_id()' > /dev/null || exit 1
   fence_members
@@ -114,6 +112,11 @@ clone_standby() {
   trap 'discard; echo "This standby was not cloned. Leave it stopped, and repeat this command." >&2' EXIT
   discard
   pg_basebackup "${login[@]}" --slot "$name" --checkpoint fast --write-recovery-conf --progress --pgdata "$folder"
+  # All shards of a grid take the same password. A new server has an identifier of its own, so only a standby can tell.
+  if [ -f "$PGDATA/standby.signal" ] && ! is_same_shard; then
+    pg_receivewal "${login[@]}" --slot "$name" --drop-slot || echo "Drop the slot $name on $1, where it holds back WAL." >&2
+    fail "$1 serves another shard than $PGDATA. Name the primary of $shard, or move that folder away." 2
+  fi
   # It gets its name only now, or pg_basebackup would count in the quorum.
   echo "cluster_name = '$name'" >> "$folder/postgresql.auto.conf"
   keep_files postgresql.conf pg_hba.conf pg_ident.conf

@@ -56,6 +56,8 @@ class RestoredMomentsTest {
         assertThat(run("refused sql 'SELECT 1' -d template1" + copy)).contains("no pg_hba.conf entry");
         assertThat(run("refused copy a")).contains("has a copy already", "exit code 2");
         assertThat(run("refused grid-restore remove-copy --folder \"$PGDATA\"")).contains("is no copy", "exit code 2");
+        assertThat(run("PGDATA=$WORK/15/typo refused restore a")).contains("lead to the server in", "exit code 2");
+        assertThat(run("PGDATA=$WORK/15 refused restore a")).contains("is no data folder", "exit code 2");
         assertThat(run("grid-restore remove-copy; marks")).contains("marks: abd.");
         assertThat(folder.resolve("15/main.copy")).doesNotExist();
     }
@@ -94,6 +96,28 @@ class RestoredMomentsTest {
                 marks
                 """)).contains("The archive has a gap", "marks: abde.");
         assertThat(folder.resolve("15/main.restored")).doesNotExist();
+    }
+
+    @Test
+    @Tag("soak")
+    void no_other_server_is_stopped_or_replaced() throws IOException {
+        assertThat(run("""
+                mark a
+                mkdir -m 700 "$PGDATA.restored"
+                cp "$POSTGRESQL_CONF" "$PGDATA.restored"
+                refused grid-restore shard '2020-01-01 00:00:00+00'
+                marks
+                """)).as("a half-unpacked folder").contains("marks: a.");
+        assertThat(run("""
+                echo 'local replication all trust' >> etc/pg_hba.conf
+                sql 'CREATE ROLE replicator LOGIN REPLICATION; SELECT pg_reload_conf()'
+                initdb --no-sync other
+                touch other/standby.signal
+                primary=$WORK:$PGPORT
+                PGDATA=$WORK/other PGPORT=$COPY_PORT refused restore a
+                PGDATA=$WORK/other PGPORT=$COPY_PORT refused grid-restore standby "$primary" other
+                sql "SELECT 'slots: ' || count(*) FROM pg_replication_slots"
+                """)).contains("are not those of", "serves another shard", "slots: 0");
     }
 
     private String run(String steps) throws IOException {
