@@ -1,9 +1,11 @@
 package io.throughline.cli.command.transfer;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.admin.MissingRowsWriter;
 import io.throughline.cli.options.GridAccessOptions;
 import io.throughline.cli.options.JsonOption;
 import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.ShardWarnings;
 import io.throughline.cli.shards.TypeCatalog;
@@ -22,7 +24,6 @@ import io.throughline.cli.transfer.importing.EntryDecoder;
 import io.throughline.cli.transfer.importing.ExpiryDecoder;
 import io.throughline.cli.transfer.importing.ImportFile;
 import io.throughline.cli.transfer.importing.ImportJob;
-import io.throughline.cli.transfer.importing.MissingRowsWriter;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
@@ -38,6 +39,7 @@ import io.throughline.mapstore.table.open.Tables;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -278,7 +280,8 @@ public @Command(
                 .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
         warnOfIdleOptions(screen, wanted, table, csv, !keyFields.isEmpty());
         HazelcastInstance client = running.connect();
-        try (MissingRowsWriter missingRows = new MissingRowsWriter(running.config(), table)) {
+        KnownRoutes routes = new KnownRoutes(running.config(), Duration.ZERO);
+        try (MissingRowsWriter missingRows = new MissingRowsWriter(running.config(), table, routes::placement)) {
             running.requireStored(client, target.name());
             ImportJob job = new ImportJob(
                     new ImportFile(file, wanted, encoding, decoder, csv, limit, keyFields),

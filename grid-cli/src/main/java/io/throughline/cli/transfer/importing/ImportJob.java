@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.importing;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.admin.MissingRowsWriter;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;

@@ -1,5 +1,6 @@
 package io.throughline.cli.transfer.importing;
 
+import io.throughline.admin.MissingRowsWriter;
 import io.throughline.cli.client.Failure;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.row.Lifetime;

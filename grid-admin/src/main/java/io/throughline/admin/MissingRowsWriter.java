@@ -1,12 +1,12 @@
-package io.throughline.cli.transfer.importing;
+package io.throughline.admin;
 
-import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.access.KeyPartition;
+import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Expiry;
@@ -24,7 +24,6 @@ import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,10 +36,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Stores entries of missing partitions with a member's statement and checks of durability. Nobody else can read or write those
- * partitions, so there is no cache to tell and no writer to fence. The {@link Importer} repeats what fails. Thread-safe.
+ * partitions, so there is no cache to tell and no writer to fence. The caller repeats what fails. Thread-safe.
  */
 public final class MissingRowsWriter implements AutoCloseable {
 
@@ -56,7 +56,8 @@ public final class MissingRowsWriter implements AutoCloseable {
     private record Row(RowWrite write, Lifetime lifetime, CompletableFuture<Boolean> written) {}
 
     private final Table table;
-    private final KnownRoutes routes;
+    private final GridConfig config;
+    private final Supplier<Placement> routes;
     private final Queue<Entry> waiting = new ConcurrentLinkedQueue<>();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Daemons.named("import-missing"));
 
@@ -64,17 +65,18 @@ public final class MissingRowsWriter implements AutoCloseable {
     private final Map<String, Connection> primaries = new HashMap<>();
 
     /** Connects to nothing before the first write. */
-    public MissingRowsWriter(GridConfig config, Table table) {
+    public MissingRowsWriter(GridConfig config, Table table, Supplier<Placement> routes) {
         this.table = table;
-        this.routes = new KnownRoutes(config, Duration.ZERO);
+        this.config = config;
+        this.routes = routes;
     }
 
-    int partitionOf(Object key) {
-        return KeyPartition.of(table.keyType(), key, routes.config().partitions());
+    public int partitionOf(Object key) {
+        return KeyPartition.of(table.keyType(), key, config.partitions());
     }
 
     /** Completes {@code written} when the row is durable. No two entries with the same key may be under way. */
-    void write(Object key, Object value, Lifetime lifetime, CompletableFuture<Boolean> written) {
+    public void write(Object key, Object value, Lifetime lifetime, CompletableFuture<Boolean> written) {
         waiting.add(new Entry(key, value, lifetime, written));
         thread.execute(() -> nextBatches().forEach(this::store));
     }
@@ -85,7 +87,7 @@ public final class MissingRowsWriter implements AutoCloseable {
             Entry entry = waiting.remove();
             try {
                 int partition = partitionOf(entry.key());
-                String shard = routes.placement().shardMap().shardOf(partition);
+                String shard = routes.get().shardMap().shardOf(partition);
                 RowAddress address = RowAddress.of(Verb.PUT, table, entry.key(), partition, shard);
                 ColumnValue value = address.check(entry.value());
                 Expiry expiry = new Expiry(
@@ -169,7 +171,7 @@ public final class MissingRowsWriter implements AutoCloseable {
         if (table.has(Table.Trait.PLAIN) && !asTheMap.isEmpty()) {
             put.then(table.lifetimes().leaveIncomplete(asTheMap));
         }
-        CommitGuard guard = CommitGuard.of(routes.config()).forRoleOf(primary);
+        CommitGuard guard = CommitGuard.of(config).forRoleOf(primary);
         return new DurableStatement(guard, table.name()).write(primary, put, Optional.of(UNCHANGED));
     }
 
@@ -181,8 +183,7 @@ public final class MissingRowsWriter implements AutoCloseable {
     private Connection connectionTo(String name) throws SQLException {
         Connection primary = primaries.get(name);
         if (primary == null) {
-            GridConfig config = routes.config();
-            ShardConfig shard = config.shards().stream()
+            ShardConfig shard = routes.get().shardsFor(config).stream()
                     .filter(each -> each.name().equals(name))
                     .findAny()
                     .orElseThrow();
