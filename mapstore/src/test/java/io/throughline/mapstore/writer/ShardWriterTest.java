@@ -197,14 +197,14 @@ class ShardWriterTest {
     /** Has no row of anyone else, and this member's unfenced. */
     private Connection connection(Consumer<String> whenExecuted) {
         return stub(Connection.class, (proxy, prepare, sql) -> {
-            if (!prepare.getName().equals("prepareStatement")) {
+            if (!prepare.getName().endsWith("Statement")) {
                 return null;
             }
-            String text = (String) sql[0];
             return stub(PreparedStatement.class, (statement, method, arguments) -> {
                 if (!method.getName().startsWith("execute")) {
                     return null;
                 }
+                String text = (String) (sql == null ? arguments : sql)[0];
                 executed.add(text);
                 whenExecuted.accept(text);
                 return method.getName().equals("execute") ? true : rows(text.startsWith("SELECT epoch"));
