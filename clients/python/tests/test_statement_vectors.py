@@ -147,6 +147,15 @@ def test_the_sql_for_keys_of_several_columns_is_that_of_the_vectors(case, from_s
     assert vectors_of(settings, value) == TABLE_VECTORS[case]
 
 
+@pytest.mark.parametrize(("case", "value"), [("generated keys", '{"total": 1}'), ("generated keys and no fields", "{}")])
+def test_the_sql_for_generated_keys_is_that_of_the_vectors(case, value):
+    parts = (KeyPart("id", "text", generated=True),)
+    shape = TableShape('"s"."t"', parts, True, False, (TableColumn("total", "total", "int4", False, True),))
+    settings = MapSettings("m", ValueFormat.JSON, "throughline", 100, shape=shape)
+
+    assert vectors_of(settings, value) == TABLE_VECTORS[case]
+
+
 def test_the_vectors_have_every_format():
     assert {formats.split()[-4] for formats in VECTORS} == {each.value for each in KeyFormat}
     assert {formats.split()[-2] for formats in VECTORS} == {each.value for each in ValueFormat}

@@ -47,6 +47,7 @@ CREATE VIEW names AS SELECT id, name FROM customers;
 CREATE TABLE records (id integer PRIMARY KEY, name text, visits integer DEFAULT 1);
 CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 CREATE TRIGGER skip BEFORE DELETE ON devices FOR EACH ROW EXECUTE FUNCTION skip();
+CREATE TABLE logins (tenant integer, name text, login text GENERATED ALWAYS AS (lower(name)) STORED, PRIMARY KEY (tenant, login));
 CREATE TABLE writer (zone text);
 CREATE TABLE books (id serial PRIMARY KEY, title text UNIQUE);
 CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
@@ -71,6 +72,7 @@ MAPS = f"""\
   odd: {{table: 'public."Odd %s {{table}}?"', shard: {SHARD}, value-format: json, key-column: code}}
   books: {{table: books, shard: {SHARD}, value-format: json, key-column: title}}
   tickets: {{table: tickets, shard: {SHARD}, value-format: json}}
+  logins: {{table: logins, shard: {SHARD}, value-format: json}}
   devices: {{table: devices, shard: {SHARD}, value-format: json}}
   names: {{table: names, shard: {SHARD}, value-format: json, key-column: id}}
   records: {{table: records, shard: {SHARD}, value-format: columns}}
@@ -277,6 +279,20 @@ def test_a_write_takes_no_value_from_under_a_sequence(resilient):
     assert books.put_if_absent("Ulysses", value()).applied
     with pytest.raises(RefusedError, match=r"id = 900.*from a sequence"):
         books.replace("Ulysses", books.put_if_absent("Ulysses", value()).current, value(id=900))
+
+
+def test_a_write_reaches_its_generated_key_and_no_other(resilient, database, monkeypatch):
+    monkeypatch.setattr(Breaker, "allows", lambda _: False)
+    logins, ada, eve = resilient.map("logins"), composite_key(1, "ada"), value(name="Eve")
+    with pytest.raises(RefusedError, match="does not generate this key"):
+        logins.put_if_absent(ada, eve)
+    assert logins.put_if_absent(ada, value(name="Ada")).applied
+    assert logins.put(ada, value(name="ADA")) is ServedBy.SHARD
+    with pytest.raises(RefusedError, match="does not generate this key"):
+        logins.put(ada, eve)
+    with pytest.raises(RefusedError, match="does not generate this key"):
+        logins.replace(ada, logins.put_if_absent(ada, eve).current, eve)
+    assert database.execute("SELECT name FROM logins").fetchall() == [("ADA",)]
 
 
 def test_a_write_that_a_trigger_skips_is_reported(resilient):

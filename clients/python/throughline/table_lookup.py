@@ -127,7 +127,7 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
         )
     shape = TableShape(
         name=f"{quoted(schema)}.{quoted(name)}",
-        key_parts=tuple(KeyPart(each.name, each.kind, each.length) for each in keys),
+        key_parts=tuple(KeyPart(each.name, each.kind, each.length, each.computed and not each.from_sequence) for each in keys),
         inserts_keys=table.allow_inserts or not any(each.from_sequence for each in keys),
         read_only=table.read_only or is_view,
         columns=tuple(_column(each, table, each in keys) for each in attributes if not table.rule_of(each.name).omit),

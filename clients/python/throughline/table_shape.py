@@ -29,11 +29,13 @@ class KeyPart:
     Attributes:
     kind: the name of the base type.
     limit: the most characters of a varchar, or the digits of a second that a timestamp keeps. It is None if the type states none.
+    generated: whether PostgreSQL computes the column from the row's other columns.
     """
 
     name: str
     kind: str
     limit: int | None = None
+    generated: bool = False
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,14 @@ NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
 # They could undo the write, so they run before the row is looked at.
 _DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE"
 
+# GeneratedKeys.java explains how a write is refused whose fields generate another key.
+_NOTE_OTHER_KEY = "set_config('throughline.other_key', 'true', true)"
+_REFUSE_OTHER_KEY = """DO $$ BEGIN IF current_setting('throughline.other_key', true) = 'true' THEN RAISE check_violation USING MESSAGE =
+    'a key column is generated, and the value does not generate this key. Put fields that do, or change the key with SQL';
+    END IF; END $$"""
+
+_HOLDS_DOCUMENT = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
+
 
 def none_forgotten(id: str) -> str:
     """The update branch of an upsert sees only the table's columns, so it finds each row's time by the id of its operation."""
@@ -36,6 +44,7 @@ class TableStatements:
         self._key_names = [_identifier(part.name) for part in shape.key_parts]
         in_target, kinds = [f"target.{name}" for name in self._key_names], [part.kind for part in shape.key_parts]
         self._key = SeveralColumns(in_target, kinds, self._keys) if shape.has_composite_key else OneColumn(in_target[0], self._keys)
+        self._key_is_generated = any(part.generated for part in shape.key_parts)
         self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
         self._guards = "throughline.own_row_guard AS row" if shape.own_guards_only else "throughline.row_guard AS row"
         self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
@@ -77,17 +86,17 @@ class TableStatements:
             WHERE row.not_before < excluded.admitted[2] AND (row.attempts IS NULL OR excluded.admitted[1] <> ALL (row.attempts))
                 AND {none_forgotten("excluded.admitted[1]")}"""
 
-    def merge(self, columns: Sequence[str]) -> str:
+    def merge(self, columns: Sequence[str]) -> list[str]:
         names, values = self._inserted(columns)
-        return f"""MERGE INTO {self._table} USING {self._source}
+        merge = f"""MERGE INTO {self._table} USING {self._source}
             ON {self._key.joins_source}
             WHEN MATCHED THEN {"UPDATE " + self._assignments(columns) if columns else "DO NOTHING"}
-            WHEN NOT MATCHED THEN INSERT {names} VALUES ({values})"""
+            WHEN NOT MATCHED THEN INSERT {f"{names} VALUES ({values})" if names else "DEFAULT VALUES"}"""
+        return [merge, *self._refuse_other_key(self._note_missing(self._admitted))]
 
     def remember_puts(self) -> list[str]:
         # A trigger may skip an update that changes nothing.
-        unchanged = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
-        taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {unchanged})")
+        taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {_HOLDS_DOCUMENT})")
         return [_DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
 
     def remove(self) -> list[str]:
@@ -97,9 +106,11 @@ class TableStatements:
 
     def put_if_absent(self, columns: Sequence[str]) -> list[str]:
         names, values = self._inserted(columns)
-        return self._remember_if_returned(f"""INSERT INTO {self._table} {names} SELECT {values} FROM {self._source}
+        insert = f"""INSERT INTO {self._table} {names} SELECT {values} FROM {self._source}
             WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key.equals("source.key")} OFFSET 0)
-            ON CONFLICT ({", ".join(self._key_names)}) DO NOTHING RETURNING {self._key.sent} AS key""")
+            ON CONFLICT ({", ".join(self._key_names)}) DO NOTHING RETURNING {self._key.sent} AS key"""
+        not_taken = f" AND (SELECT row.admitted[1] FROM {self._guards} WHERE {self._is_guard}) = ANY (%(ids)s::bigint[])"
+        return self._remember_if_returned(insert, self._note_missing("true") + not_taken)
 
     def replace(self, columns: Sequence[str]) -> list[str]:
         matching = f"""{self._source}
@@ -107,6 +118,8 @@ class TableStatements:
         if not columns:
             return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
         update = f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key.sent} AS key"
+        if self._key_is_generated:
+            update += f", CASE WHEN ({self._key.equals('source.key')}) IS NOT TRUE THEN {_NOTE_OTHER_KEY} END"
         return self._remember_if_returned(update)
 
     def outcome(self) -> str:
@@ -117,9 +130,20 @@ class TableStatements:
             ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
-        names = ", ".join([*self._key_names, *map(_identifier, columns)])
+        names = ", ".join([*self._without_generated(self._key_names), *map(_identifier, columns)])
         key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
-        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([*self._key.columns_of(key), *map(self._sparing_sequence, columns)])
+        values = ", ".join([*self._without_generated(self._key.columns_of(key)), *map(self._sparing_sequence, columns)])
+        return f"({names}) OVERRIDING SYSTEM VALUE" if names else "", values
+
+    def _without_generated(self, of_key_parts: list[str]) -> list[str]:
+        return [each for each, part in zip(of_key_parts, self._shape.key_parts, strict=True) if not part.generated]
+
+    def _note_missing(self, condition: str) -> str:
+        has_row = self._has_row(f" AND (cardinality({self._keys}) = 1 OR {_HOLDS_DOCUMENT})")
+        return f"SELECT {_NOTE_OTHER_KEY} FROM {self._batch} WHERE {condition} AND NOT {has_row}"
+
+    def _refuse_other_key(self, *notes: str) -> list[str]:
+        return [*notes, _REFUSE_OTHER_KEY] if self._key_is_generated else []
 
     def _assignments(self, columns: Sequence[str]) -> str:
         return "SET " + ", ".join(f"{_identifier(name)} = {self._updated_value(name)}" for name in columns)
@@ -138,9 +162,9 @@ class TableStatements:
     def _has_row(self, further: str) -> str:
         return f"EXISTS (SELECT FROM {self._table} WHERE {self._key.equals('batch.key')}{further} OFFSET 0)"
 
-    def _remember_if_returned(self, write: str) -> list[str]:
+    def _remember_if_returned(self, write: str, *notes: str) -> list[str]:
         returned = "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)"
-        return [f"WITH throughline_written AS ({write}) {self._remember(returned)}", _DEFERRED_TRIGGERS]
+        return [f"WITH throughline_written AS ({write}) {self._remember(returned)}", *self._refuse_other_key(*notes), _DEFERRED_TRIGGERS]
 
     def _remember(self, taken: str) -> str:
         return f"""UPDATE {self._guards} SET admitted = CASE WHEN NOT batch.taken THEN row.admitted[1:1] END,

@@ -92,7 +92,7 @@ def _on_user_table(table: TableStatements, copies: Sequence[DirectCopy], max_ske
         by_columns: dict[tuple[str, ...], list[DirectCopy]] = {}
         for copy in copies:
             by_columns.setdefault(copy.write.fields.columns, []).append(copy)
-        written = [query for columns, alike in by_columns.items() for query in queries(alike, table.merge(columns))]
+        written = [query for columns, alike in by_columns.items() for query in queries(alike, *table.merge(columns))]
         written += queries(copies, *table.remember_puts())
     elif first.kind is Kind.REMOVE:
         written = queries(copies, *table.remove())

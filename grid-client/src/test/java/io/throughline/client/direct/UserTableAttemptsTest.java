@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
+import com.hazelcast.partition.PartitionService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientMap;
@@ -27,6 +28,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +43,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserTableAttemptsTest {
 
-    private static final String MAPS = Shop.map("users") + Shop.map("tickets") + Shop.map("seats") + Shop.map("links");
+    private static final String MAPS = Shop.map("users") + Shop.map("tickets") + Shop.map("seats") + Shop.map("links")
+            + Shop.map("logins") + Shop.map("tags", "key-column: slug");
 
     /** Within {@code attempts.max-clock-skew}, and long enough for a slow machine. */
     private static final Duration LONG = Duration.ofSeconds(50);
@@ -64,6 +69,12 @@ class UserTableAttemptsTest {
                 CREATE TRIGGER unready BEFORE INSERT ON users FOR EACH ROW WHEN (NEW.name = 'unready') EXECUTE FUNCTION unready();
                 CREATE TABLE seats (show timestamptz, seat text, name text CHECK (name <> 'bad'), PRIMARY KEY (show, seat));
                 CREATE TABLE links (source integer, target integer, PRIMARY KEY (source, target));
+                CREATE TABLE logins (
+                    login text GENERATED ALWAYS AS (lower(name)) STORED, tenant integer, name text, PRIMARY KEY (login, tenant));
+                CREATE FUNCTION tidy() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.name := trim(NEW.name); RETURN NEW; END';
+                CREATE TRIGGER tidy BEFORE INSERT OR UPDATE ON logins FOR EACH ROW EXECUTE FUNCTION tidy();
+                CREATE TABLE tags (
+                    id integer GENERATED ALWAYS AS IDENTITY, name text DEFAULT 'New', slug text GENERATED ALWAYS AS (lower(name)) STORED UNIQUE);
                 CREATE TABLE tickets (id serial PRIMARY KEY)""");
         grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
         config = database.config(database.yaml() + MAPS);
@@ -273,6 +284,87 @@ class UserTableAttemptsTest {
         run(links.remove("[1, 2]"));
 
         assertThat(shop.query("SELECT concat(source, target) FROM shop.links")).containsExactly("11");
+    }
+
+    private static void assertGeneratesAnotherKey(ThrowingCallable write) {
+        assertThatThrownBy(write).hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "does not generate this key");
+    }
+
+    private List<String> logins(int tenant) {
+        return shop.query("SELECT name FROM shop.logins WHERE tenant = " + tenant + " ORDER BY login");
+    }
+
+    @Test
+    void every_kind_of_put_writes_a_generated_key_and_no_other() {
+        DirectMap logins = shards.map("logins", String.class);
+        IMap<String, Object> members = grid.member(0).getMap("logins");
+        List<BiConsumer<String, HazelcastJsonValue>> puts = List.of(
+                members::set,
+                (key, value) -> members.set(
+                        key, new AttemptEnvelope(logins.put(key, value).attempt(LONG).attempt(), value)),
+                (key, value) -> run(logins.put(key, value)),
+                (key, value) -> {
+                    Object row = members.putIfAbsent(key, value);
+                    assertThat(row == null || members.replace(key, row, value)).isTrue();
+                },
+                (key, value) -> {
+                    Object row = run(logins.putIfAbsent(key, value)).current();
+                    assertThat(row == null || run(logins.replace(key, row, value)).applied()).isTrue();
+                });
+
+        for (int tenant = 0; tenant < puts.size(); tenant++) {
+            BiConsumer<String, HazelcastJsonValue> put = puts.get(tenant);
+            String ada = CompositeKey.of("ada", tenant);
+            assertGeneratesAnotherKey(() -> put.accept(ada, named("Eve")));
+            put.accept(ada, named("Ada"));
+            put.accept(ada, named(" ADA "));
+            put.accept(ada, json("{}"));
+            assertGeneratesAnotherKey(() -> put.accept(ada, named("Eve")));
+            assertThat(logins(tenant)).containsExactly("ADA");
+        }
+    }
+
+    @Test
+    void puts_of_one_batch_cannot_generate_each_others_keys() {
+        PartitionService partitions = grid.member(0).getPartitionService();
+        int tenant = IntStream.iterate(100, next -> next + 1)
+                .filter(each -> partitions.getPartition(CompositeKey.of("a", each)).getPartitionId()
+                        == partitions.getPartition(CompositeKey.of("b", each)).getPartitionId())
+                .findFirst()
+                .orElseThrow();
+        String first = CompositeKey.of("a", tenant);
+        String second = CompositeKey.of("b", tenant);
+        IMap<String, HazelcastJsonValue> members = grid.member(0).getMap("logins");
+        try (ResilientGrid resilient = openResilient()) {
+            ResilientMap<HazelcastJsonValue> logins = resilient.map("logins");
+            Map<String, HazelcastJsonValue> swapped = Map.of(first, named("B"), second, named("A"));
+
+            assertThatThrownBy(() -> members.putAll(swapped)).hasMessageContaining("does not generate this key");
+            assertThatThrownBy(() -> logins.putAllDirect(swapped)).hasMessageContaining("does not generate this key");
+            assertThat(logins(tenant)).isEmpty();
+
+            members.putAll(Map.of(first, named(" A"), second, named(" B")));
+            assertThat(logins(tenant)).containsExactly("A", "B");
+            logins.putAllDirect(Map.of(first, named(" a"), second, named(" b")));
+            assertThat(logins(tenant)).containsExactly("a", "b");
+        }
+    }
+
+    @Test
+    void a_generated_column_can_be_the_whole_key_beside_an_identity() {
+        DirectMap tags = shards.map("tags", String.class);
+        IMap<String, Object> members = grid.member(0).getMap("tags");
+
+        members.set("new", json("{}"));
+        members.delete("new");
+        assertThat(run(tags.putIfAbsent("new", json("{}"))).applied()).isTrue();
+        members.set("new", json("{'id':9,'name':'NEW','slug':'new'}"));
+        Object row = Objects.requireNonNull(members.get("new"));
+
+        assertThat(run(tags.replace("absent", row, named("x"))).applied()).isFalse();
+        assertGeneratesAnotherKey(() -> run(tags.putIfAbsent("absent", named("new"))));
+        assertGeneratesAnotherKey(() -> run(tags.replace("new", row, json("{'name':null}"))));
+        assertThat(shop.query("SELECT name FROM shop.tags")).containsExactly("NEW");
     }
 
     @Test

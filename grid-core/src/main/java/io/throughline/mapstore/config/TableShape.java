@@ -101,8 +101,16 @@ public record TableShape(
         }
     }
 
-    /** @param limit the most characters of a text, or 0 if it has no limit; for a timestamp, its digits after the second */
-    public record KeyPart(Column column, int limit) {}
+    /**
+     * @param limit the most characters of a text, or 0 if it has no limit; for a timestamp, its digits after the second
+     * @param generated whether PostgreSQL computes the column from the row's other columns
+     */
+    public record KeyPart(Column column, int limit, boolean generated) {
+
+        public KeyPart(Column column, int limit) {
+            this(column, limit, false);
+        }
+    }
 
     public TableShape {
         columns = List.copyOf(columns);

@@ -54,7 +54,7 @@ final class UserTableFit {
             return Optional.empty();
         }
         List<KeyPart> parts = key.stream()
-                .map(part -> new KeyPart(column(part, true), part.length()))
+                .map(part -> new KeyPart(column(part, true), part.length(), isGenerated(part)))
                 .toList();
         return Optional.of(new TableShape(
                 relation.name(),
@@ -134,6 +134,11 @@ final class UserTableFit {
                 "has a deferrable primary key, or one that lacks its index on a partition, so a key can occur twice."
                         + " Create it again without DEFERRABLE and without ONLY, or name a unique column with key-column");
         return primary;
+    }
+
+    /** An identity column is computed too, but an insert can override it. */
+    private static boolean isGenerated(Attribute attribute) {
+        return attribute.computed() && !attribute.fromSequence();
     }
 
     private void checkKey(Attribute key, boolean ofSeveral) {

@@ -100,6 +100,8 @@ class StatementVectorsTest {
                 "{\"total\": 1}",
                 actual.putObject("keys of several columns, one from a sequence"));
         describe(withCompositeKey(false), "{}", actual.putObject("keys of several columns and no fields"));
+        describe(withGeneratedKey(), "{\"total\": 1}", actual.putObject("generated keys"));
+        describe(withGeneratedKey(), "{}", actual.putObject("generated keys and no fields"));
 
         assertIsInVectors(actual, "table-statements.json");
     }
@@ -121,6 +123,13 @@ class StatementVectorsTest {
                 new Column("total", "total", TableShape.Kind.OTHER, false, false, false));
         TableShape shape = new TableShape("\"s\".\"it's {5%} \\\"", false, key, 0, keyFromSequence, columns);
         return onUserTable(shape, keyKind.keyFormat().orElseThrow());
+    }
+
+    private static GridMapConfig withGeneratedKey() {
+        Column key = new Column("id", "id", TableShape.Kind.TEXT, false, true, false);
+        List<Column> columns = List.of(new Column("total", "total", TableShape.Kind.INTEGER, false, false, true));
+        List<KeyPart> parts = List.of(new KeyPart(key, 0, true));
+        return onUserTable(new TableShape("\"s\".\"t\"", false, key, 0, false, columns, false, parts), KeyFormat.TEXT);
     }
 
     private static GridMapConfig withCompositeKey(boolean keyFromSequence) {

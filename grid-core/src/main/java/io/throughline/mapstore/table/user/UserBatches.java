@@ -57,7 +57,8 @@ final class UserBatches implements Table.Batches, ComputedRows {
                 .collect(Collectors.groupingBy(
                         row -> BoundArrays.fieldsOf(row).columns(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((columns, alike) -> sql.then(
-                        BoundArrays.bind(layout, alike, arrays -> statements.merge(arrays, columns, condition))));
+                        BoundArrays.bind(layout, alike, arrays -> statements.merge(arrays, columns, condition)))
+                        .then(statements.generatedKeys().checkPuts(alike, condition)));
         return sql;
     }
 
@@ -127,13 +128,18 @@ final class UserBatches implements Table.Batches, ComputedRows {
             return statements.delete(arrays, SqlTerms.MAY_WRITE);
         }
         if (row.attempt() == null) {
-            return statements.merge(arrays, columns, SqlTerms.MAY_WRITE);
+            return mergeOne(arrays, columns, SqlTerms.MAY_WRITE);
         }
         return String.join(
                 ";\n",
                 statements.admit(arrays, SqlTerms.NOW, maxClockSkew, ""),
-                statements.merge(arrays, columns, statements.admitted()),
+                mergeOne(arrays, columns, statements.admitted()),
                 statements.remember(arrays, statements.tookPut(), false));
+    }
+
+    private String mergeOne(Numbered arrays, List<Column> columns, String condition) {
+        return statements.merge(arrays, columns, condition)
+                + statements.generatedKeys().checkPut(arrays, condition);
     }
 
     @Override

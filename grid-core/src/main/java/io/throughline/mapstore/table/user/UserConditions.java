@@ -38,13 +38,15 @@ record UserConditions(UserLayout layout, UserStatements statements) {
                 .collect(Collectors.groupingBy(Form::of, LinkedHashMap::new, Collectors.toList()))
                 .forEach((form, alike) -> sql.then(
                                 BoundArrays.bind(layout, alike, arrays -> check(arrays.keys(), arrays.expected())))
-                        .then(BoundArrays.bind(layout, alike, arrays -> write(arrays, form))));
+                        .then(BoundArrays.bind(layout, alike, arrays -> write(arrays, form)))
+                        .then(form.deletes() ? Sql.of() : statements.generatedKeys().checkPuts(alike, UNCHANGED)));
         return sql.then(changed(rows));
     }
 
-    /** Returns both statements for one row. */
+    /** Returns all statements for one row. */
     String write(UserStatements.Arrays arrays, RowWrite row) {
-        return check(arrays.keys(), "ARRAY[" + row.expected() + "]") + ";\n" + write(arrays, Form.of(row));
+        return check(arrays.keys(), "ARRAY[" + row.expected() + "]") + ";\n" + write(arrays, Form.of(row))
+                + (row.deletes() ? "" : statements.generatedKeys().checkPut(arrays, UNCHANGED));
     }
 
     /** An absent row cannot be locked. If another program inserts it after the check, the key's unique index refuses our insert. */

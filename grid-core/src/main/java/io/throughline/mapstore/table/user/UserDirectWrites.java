@@ -65,12 +65,14 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
                         .then(deferredTriggers())
                         .then(remember(rows, "NOT " + statements.hasRow("")));
             case PUT_IF_ABSENT ->
-                rememberIfReturned(rows, bind(rows, arrays -> statements.insertIfAbsent(arrays, columns)));
+                rememberIfReturned(rows, bind(rows, arrays -> statements.insertIfAbsent(arrays, columns)))
+                        .then(statements.generatedKeys().checkPutIfAbsent(rows));
             case REPLACE ->
                 rememberIfReturned(
                         rows,
                         bind(rows, arrays -> statements.replace(arrays, columns))
-                                .with(Objects.requireNonNull(first.expected()).column()));
+                                .with(Objects.requireNonNull(first.expected()).column()))
+                        .then(statements.generatedKeys().refuseIfNoted());
         };
     }
 

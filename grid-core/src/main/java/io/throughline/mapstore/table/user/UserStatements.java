@@ -8,6 +8,7 @@ import io.throughline.mapstore.table.TargetColumns;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,10 @@ final class UserStatements {
         return layout.shape().ownGuardsOnly() ? "throughline.own_row_guard" : RowGuards.TABLE;
     }
 
+    GeneratedKeys generatedKeys() {
+        return new GeneratedKeys(layout, this);
+    }
+
     String tableName() {
         return SqlTerms.literal(layout.shape().name());
     }
@@ -71,7 +76,8 @@ final class UserStatements {
         return "MERGE INTO " + layout.table() + " USING " + source(arrays, condition)
                 + "\nON " + layout.key().joinsSource(arrays)
                 + "\nWHEN MATCHED THEN " + (columns.isEmpty() ? "DO NOTHING" : "UPDATE " + assignments(columns))
-                + "\nWHEN NOT MATCHED THEN INSERT " + names(columns) + " VALUES (" + values(columns) + ")";
+                + "\nWHEN NOT MATCHED THEN INSERT "
+                + (names(columns).isEmpty() ? "DEFAULT VALUES" : names(columns) + " VALUES (" + values(columns) + ")");
     }
 
     String delete(Arrays arrays, String condition) {
@@ -104,7 +110,7 @@ final class UserStatements {
         return columns.isEmpty()
                 ? "SELECT source.key FROM " + layout.table() + ", " + matching
                 : "UPDATE " + layout.table() + " " + assignments(columns) + " FROM " + matching + " RETURNING "
-                        + layout.key().sent() + " AS key";
+                        + layout.key().sent() + " AS key" + generatedKeys().noteMoved();
     }
 
     /** {@code OFFSET 0} keeps PostgreSQL from parsing a document once for each column. */
@@ -124,8 +130,15 @@ final class UserStatements {
     }
 
     private String names(List<Column> columns) {
-        return "(" + quoted(Stream.concat(layout.shape().keyColumns().stream(), columns.stream()))
-                + ") OVERRIDING SYSTEM VALUE";
+        String names = quoted(Stream.concat(withoutGenerated(layout.shape().keyColumns()), columns.stream()));
+        return names.isEmpty() ? "" : "(" + names + ") OVERRIDING SYSTEM VALUE";
+    }
+
+    /** PostgreSQL rejects a statement with a value for a generated column, even if it inserts no row. */
+    private <T> Stream<T> withoutGenerated(List<T> ofKeyParts) {
+        return IntStream.range(0, ofKeyParts.size())
+                .filter(index -> !layout.shape().keyParts().get(index).generated())
+                .mapToObj(ofKeyParts::get);
     }
 
     private static String quoted(Stream<Column> columns) {
@@ -135,7 +148,7 @@ final class UserStatements {
     private String values(List<Column> columns) {
         String key = insertsKeys ? "source.key" : "throughline.refuse_new_key(source.key)";
         return Stream.concat(
-                        layout.key().columnsOf(key).stream(), columns.stream().map(UserStatements::newValue))
+                        withoutGenerated(layout.key().columnsOf(key)), columns.stream().map(UserStatements::newValue))
                 .collect(Collectors.joining(", "));
     }
 
