@@ -38,7 +38,7 @@ final class ImportColumnsOptions {
     @Option(
             names = "--ignore-column",
             paramLabel = "NAME",
-            description = "A CSV column to leave out of the values. May be repeated.")
+            description = "A CSV column, or a JSON field for your table, to leave out of the values. May be repeated.")
     private List<String> ignored = new ArrayList<>();
 
     @Option(
@@ -64,18 +64,19 @@ final class ImportColumnsOptions {
         return !types.isEmpty();
     }
 
-    /** For an import that cannot use these options. JSON documents, one on each line, may have --all-columns. */
-    void refuseAny(boolean ofDocuments) {
+    /** For an import that cannot use these options. JSON documents may have --all-columns, and as rows also --ignore-column. */
+    void refuseAny(boolean ofDocuments, boolean documentsAreRows) {
         if ((allColumns && !ofDocuments)
                 || !types.isEmpty()
-                || !ignored.isEmpty()
+                || (!ignored.isEmpty() && !documentsAreRows)
                 || decimalMark != null
                 || dateOrder != null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--all-columns, --column-type, --ignore-column, --decimal-mark and --date-order need a CSV file,"
                             + " and a map on your own table or a JSON map with --key-column. They exclude"
-                            + " --value-column.");
+                            + " --value-column. JSON documents for your own table may also have --all-columns and"
+                            + " --ignore-column.");
         }
     }
 

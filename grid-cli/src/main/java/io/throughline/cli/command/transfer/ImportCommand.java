@@ -70,7 +70,7 @@ public @Command(
             "For a map on your own table, a CSV file may have one column for each column of the table, as psql's"
                     + " \\copy writes it. For a JSON map, name the keys' column with --key-column, and each row"
                     + " becomes a document. An empty cell without quotes is null.",
-            "With --key-column, each line of an NDJSON file is a whole document for a JSON map, as mongoexport writes it.",
+            "With --key-column, each line of an NDJSON file is a whole document for a JSON map or your table, as mongoexport writes it.",
             "An entry's expiry time is in the field expiresAt or the column expires_at, and needs a map with"
                     + " entry-ttl: row. Entries whose time has passed are left out and counted. An entry without times is"
                     + " permanent, also in a plain map that has a time to live.",
@@ -366,8 +366,9 @@ public @Command(
     private CsvOptions csv(GridConfig config, GridMapConfig target, boolean isCsvOfJson, boolean ofDocuments) {
         UserTableConfig table = target.userTable();
         boolean mayHaveColumns = isCsvOfJson && valueColumn == null && (table != null || keyColumn != null);
+        boolean documentsAreRows = ofDocuments && table != null;
         if (!mayHaveColumns) {
-            columns.refuseAny(ofDocuments);
+            columns.refuseAny(ofDocuments, documentsAreRows);
         }
         String usualKey =
                 table == null || valueColumn == null || table.knownShape().hasCompositeKey()
@@ -382,7 +383,7 @@ public @Command(
                 escapes,
                 skipNull,
                 expiryColumn(target, key, value),
-                mayHaveColumns
+                mayHaveColumns || documentsAreRows
                         ? columns.read(table, TypeCatalog.columnsOf(config, target), keyColumn, timeZone)
                         : null);
     }

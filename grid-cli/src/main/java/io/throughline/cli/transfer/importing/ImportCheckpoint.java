@@ -116,7 +116,9 @@ final class ImportCheckpoint implements AutoCloseable {
 
     private String columns() {
         if (!file.keyFields().isEmpty()) {
-            return "documents with the key in " + String.join(", ", file.keyFields());
+            ColumnOptions columns = file.csv().columns();
+            boolean ignoresAny = columns != null && columns.ignored().containsValue(ColumnOptions.BY_OPTION);
+            return "documents with the key in " + String.join(", ", file.keyFields()) + (ignoresAny ? fields() : "");
         }
         String escapes = Boolean.TRUE.equals(file.csv().escapes()) ? ", with --escapes" : "";
         CsvOptions.ExpiryColumn expiry = file.csv().expiryColumn();

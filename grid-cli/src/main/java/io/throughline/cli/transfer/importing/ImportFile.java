@@ -119,7 +119,7 @@ public record ImportFile(
             case NDJSON ->
                 keyFields.isEmpty()
                         ? new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues())
-                        : new DocumentReader(goOn(in, from), keyFields, decoder.mapKeys(), say);
+                        : new DocumentReader(goOn(in, from), keyFields, decoder.mapKeys(), csv.columns(), say);
             case CSV, SPREADSHEET -> csv(in, from, say);
         };
     }

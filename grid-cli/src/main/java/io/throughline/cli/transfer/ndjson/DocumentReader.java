@@ -10,6 +10,8 @@ import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.LineReader;
 import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
+import io.throughline.cli.transfer.csv.ColumnOptions;
+import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.row.CompositeKeys;
 import io.throughline.mapstore.row.KeyType;
 import java.io.IOException;
@@ -22,7 +24,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one JSON document from each line, as mongoexport writes them. The value is the line as it stands. Not thread-safe. */
+/**
+ * Reads one JSON document from each line, as mongoexport writes them. The value is the line as it stands, unless the map is on a user's
+ * table. Not thread-safe.
+ */
 public final class DocumentReader implements EntryReader {
 
     private static final int NAMED_FIELDS = 10;
@@ -30,20 +35,29 @@ public final class DocumentReader implements EntryReader {
     private final JsonLines lines;
     private final List<String> keyFields;
     private final KeyType keys;
+    private final @Nullable DocumentRows rows;
     private final Consumer<String> say;
     private final Set<String> kindsOfKeys = new HashSet<>();
 
-    /** @param keyFields fields of the document itself, and not of an object in it; several only for a key of several columns */
-    public DocumentReader(LineReader lines, List<String> keyFields, KeyType keys, Consumer<String> say) {
+    /**
+     * @param keyFields fields of the document itself, and not of an object in it; several only for a key of several columns
+     * @param columns null unless the map is on a user's table
+     */
+    public DocumentReader(LineReader lines, List<String> keyFields, KeyType keys, @Nullable ColumnOptions columns, Consumer<String> say) {
         this.lines = new JsonLines(lines, 0);
         this.keyFields = keyFields;
         this.keys = keys;
+        this.rows = columns == null ? null : new DocumentRows(columns, keyFields);
         this.say = say;
     }
 
     @Override
     public @Nullable Parsed read() throws IOException {
-        return lines.read(this::document);
+        Parsed next = lines.read(this::document);
+        if (next == null && rows != null) {
+            rows.reportLeftOut(say);
+        }
+        return next;
     }
 
     private Parsed document(Line line, String text, JsonParser parser) throws IOException {
@@ -55,7 +69,7 @@ public final class DocumentReader implements EntryReader {
             parser.nextToken();
             if (keyFields.contains(field)) {
                 require(!parts.containsKey(field), "'" + field + "' comes a second time");
-                parts.put(field, DocumentKey.read(field, text, parser));
+                parts.put(field, rows == null ? DocumentKey.read(field, text, parser, Kind.TEXT, null) : rows.keyPart(field, text, parser));
             } else {
                 parser.skipChildren();
                 if (others.size() < NAMED_FIELDS) {
@@ -86,6 +100,7 @@ public final class DocumentReader implements EntryReader {
             say.accept("line " + line.number() + ": the key is " + key.kind() + ", unlike the keys above. Keys of"
                     + " different types that are spelled alike become one key, and the last line wins");
         }
-        return new Parsed.Entry(line.number(), line.end(), line.number() + 1, JsonLines.wellFormed(key.text()), text);
+        String value = rows == null ? text : rows.value(text);
+        return new Parsed.Entry(line.number(), line.end(), line.number() + 1, JsonLines.wellFormed(key.text()), value);
     }
 }

@@ -11,6 +11,7 @@ import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
 import io.throughline.cli.transfer.Spaces;
 import java.io.IOException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Hands each line of a file to a JSON parser, and reports a line that is no JSON as malformed. Not thread-safe. */
@@ -20,7 +21,14 @@ final class JsonLines {
     private static final int DEEPEST_VALUE = 500;
 
     static final String ONE_TO_A_LINE =
-            "Each entry is one line: jq -c . makes such lines of objects over several, jq -c '.[]' of an array";
+            "Each entry is one line: jq -c . makes such lines of objects over several, jq -c '.[]' of an array."
+                    + " Run mongoexport without --jsonArray and --pretty";
+
+    static final JsonFactory DOCUMENTS = parsers(0);
+
+    /** What MongoDB's shell and its legacy formats write outside quotes. */
+    private static final Pattern SHELL_TOKEN = Pattern.compile(
+            "token '(NaN|[-+]?Infinity|ObjectId|ISODate|Number(Int|Long|Decimal)|BinData|UUID)'");
 
     /**
      * Accepts every document that the members store. Jackson's table of field names is off, as it rejects a document with
@@ -38,7 +46,11 @@ final class JsonLines {
     /** @param wrappers how many objects a line has around the value */
     JsonLines(LineReader lines, int wrappers) {
         this.lines = lines;
-        this.json = JsonFactory.builder()
+        this.json = parsers(wrappers);
+    }
+
+    private static JsonFactory parsers(int wrappers) {
+        return JsonFactory.builder()
                 .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxStringLength(Integer.MAX_VALUE)
@@ -60,7 +72,9 @@ final class JsonLines {
 
     private Parsed parse(Line line, Form form) {
         if (!line.flaw().isEmpty()) {
-            return malformed(line, line.flaw());
+            // The text of a line that is too long is not kept. A first line of that size is often an array of all entries.
+            boolean mayBeArray = line.number() == 1 && line.text().isEmpty();
+            return malformed(line, line.flaw() + (mayBeArray ? ". " + ONE_TO_A_LINE : ""));
         }
         String text = Spaces.strip(line.text());
         try (JsonParser parser = json.createParser(text)) {
@@ -78,9 +92,12 @@ final class JsonLines {
     private static String flaw(JsonProcessingException e, int indent) {
         String flaw = e.getOriginalMessage()
                 .replaceFirst("(?s)[:;]? *(\\((for|start|not rec|consider)|enable `|maybe a).*", "");
+        String advice = SHELL_TOKEN.matcher(flaw).find()
+                ? ". If the file is from MongoDB, write it with mongoexport --jsonFormat=relaxed"
+                : "";
         return flaw.startsWith("Unexpected end-of-input")
                 ? ": the line ends before the object does. " + ONE_TO_A_LINE
-                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + Excerpt.of(flaw);
+                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + Excerpt.of(flaw) + advice;
     }
 
     /** Hazelcast's client would send half of a surrogate pair as a question mark, so no member could refuse it. */
