@@ -32,7 +32,16 @@ public record RowAddress(Table table, Key key, int partition, String shard) {
         try {
             return new RowAddress(table, table.keyType().check(key), partition, shard);
         } catch (InvalidRowException e) {
-            throw new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard).invalid(e);
+            RowOperation operation = new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard);
+            if (e.code() == ErrorCode.KEY_INVALID && table.config().hasUserTable()) {
+                // An iterator or an export may have taken the key from the table.
+                throw operation.refused(
+                        e.code(),
+                        e.fault(),
+                        "Correct the key. If a row of " + table.name() + " has it, change or delete that row with SQL.",
+                        null);
+            }
+            throw operation.invalid(e);
         }
     }
 

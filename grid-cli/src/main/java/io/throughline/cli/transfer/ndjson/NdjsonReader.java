@@ -148,9 +148,11 @@ public final class NdjsonReader implements EntryReader {
                 && (keys.isSerialized() || Number.class.isAssignableFrom(keys.javaType()))) {
             return parser.getText();
         }
-        require(
-                parser.currentToken() == JsonToken.VALUE_STRING && parser.getTextLength() <= LONGEST_KEY,
-                "'key' must be a string of 1 to 512 bytes");
+        String rule = "'key' must be a string of 1 to 512 bytes";
+        require(parser.currentToken() == JsonToken.VALUE_STRING, rule);
+        if (parser.getTextLength() > LONGEST_KEY) {
+            throw new IllegalArgumentException(rule + ", and '" + Excerpt.of(parser.getText()) + "' is longer");
+        }
         return string(parser);
     }
 

@@ -102,6 +102,13 @@ class NdjsonTest {
     }
 
     @Test
+    void a_key_that_is_far_too_long_is_named() throws IOException {
+        assertThat(reasonOf(ValueType.of(ValueFormat.TEXT), "{\"key\":\"/" + "k".repeat(5000) + "\",\"value\":\"1\"}"))
+                .contains("512 bytes", "'/kkk")
+                .hasSizeLessThan(300);
+    }
+
+    @Test
     void half_of_a_surrogate_pair_is_malformed() throws IOException {
         assertThat(reasonOf(ValueType.of(ValueFormat.TEXT), "{\"key\":\"a\\ud83d\",\"value\":\"1\"}"))
                 .contains("surrogate");

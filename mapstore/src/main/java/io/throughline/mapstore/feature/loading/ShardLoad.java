@@ -9,6 +9,7 @@ import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Pages.StoredKey;
+import io.throughline.mapstore.table.UnusableKeys;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -128,24 +129,26 @@ final class ShardLoad implements Runnable {
                 ? insist(() -> query(connection -> table.pages()
                         .newest(connection, pages, (long) (part * room), (long) (part * memory.allBytes() / shards))))
                 : Table.Pages.EVER;
+        UnusableKeys unusable = new UnusableKeys(table);
         while (page < pages) {
             if (entries.get() >= room || memory.isFull()) {
                 remark = "memory has no room for more";
                 break;
             }
-            entries.addAndGet(insist(() -> loadPages(since)));
+            entries.addAndGet(insist(() -> loadPages(since, unusable)));
             page = end();
             tell();
         }
         insist(() -> sources.confirm(share));
+        unusable.report().ifPresent(leftOut -> log.warn("The load of map {} has left out {}", map(), leftOut));
         log.info("{} of {}: {} entries loaded{}", map(), shard(), entries, remark.isEmpty() ? "" : "; " + remark);
     }
 
     /** Without a connection while the owners load: they need it. */
-    private int loadPages(String since) throws Exception {
+    private int loadPages(String since, UnusableKeys unusable) throws Exception {
         List<StoredKey> keys = query(connection -> table.pages().keys(connection, page, end(), since));
         int loaded = owners.load(
-                keys.stream().filter(stored -> !stored.key().isOnlyDigest()).toList(), share);
+                keys.stream().filter(stored -> !stored.key().isOnlyDigest() && !unusable.leavesOut(stored.key()::toObject)).toList(), share);
         List<StoredKey> digests =
                 keys.stream().filter(stored -> stored.key().isOnlyDigest()).toList();
         for (int first = 0; first < digests.size() && !memory.isFull(); first += LONG_KEYS_EACH) {

@@ -16,6 +16,7 @@ import com.hazelcast.query.impl.QueryableEntry;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -102,10 +103,12 @@ record StoredPages(StoredRows rows) {
         if (end.getSize() != OURS || end.getIndex() < 0 || end.getIndex() > text.capacity()) {
             throw begunElsewhere();
         }
-        return rows.table()
-                .keyType()
-                .find(new String(text.array(), 0, end.getIndex(), UTF_8))
-                .orElseThrow(this::begunElsewhere);
+        String last = new String(text.array(), 0, end.getIndex(), UTF_8);
+        KeyType keys = rows.table().keyType();
+        // A page of a user's table can end at a key that the map would refuse, such as one that is too long.
+        return rows.table().config().hasUserTable() && keys.javaType() == String.class
+                ? keys.fromColumn(last)
+                : keys.find(last).orElseThrow(this::begunElsewhere);
     }
 
     private HazelcastException begunElsewhere() {

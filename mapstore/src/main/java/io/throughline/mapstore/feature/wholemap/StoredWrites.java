@@ -12,6 +12,7 @@ import com.hazelcast.map.impl.operation.ClearOperationFactory;
 import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
+import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
@@ -26,6 +27,7 @@ import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.UnusableKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -54,6 +56,7 @@ final class StoredWrites {
     private final NodeEngine engine;
     private final String map;
     private final @Nullable UUID caller;
+    private final UnusableKeys unusable;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final AtomicBoolean failed = new AtomicBoolean();
 
@@ -64,6 +67,7 @@ final class StoredWrites {
         this.engine = rows.context().getNodeEngine();
         this.map = rows.table().map();
         this.caller = caller;
+        this.unusable = new UnusableKeys(rows.table());
     }
 
     /** Returns the processor's results that are not null. */
@@ -78,6 +82,7 @@ final class StoredWrites {
                 }
             });
         }
+        failIfRowsWereLeftOut();
         return results;
     }
 
@@ -87,6 +92,7 @@ final class StoredWrites {
         if (!group.isEmpty()) {
             begun.set(true); // The client has sent the same call for the other groups.
             explain(() -> onGroup(group, processor, Search.ofAll(false), answers -> {}));
+            failIfRowsWereLeftOut();
         }
     }
 
@@ -121,7 +127,19 @@ final class StoredWrites {
                 rows.context().getMapEventPublisher().publishMapEvent(engine.getThisAddress(), map, event, count);
             }
         }
+        failIfRowsWereLeftOut();
         return cleared.get();
+    }
+
+    /** This comes last, so that one such row does not keep the call from all rows after it. */
+    private void failIfRowsWereLeftOut() {
+        unusable.report().ifPresent(leftOut -> {
+            throw new UnknownOutcomeException(
+                    ErrorCode.CALL_INCOMPLETE,
+                    "a call that writes to all of map '" + map + "' has left out " + leftOut
+                            + " The call is complete for all other rows.",
+                    null);
+        });
     }
 
     private void onAllShards(EntryProcessor processor, Search search, Consumer<MapEntries> answers) {
@@ -141,7 +159,11 @@ final class StoredWrites {
         do {
             Page page = rows.page(group, ofRows(search), after, KEYS_PER_PAGE);
             List<CompletableFuture<MapEntries>> sent = new ArrayList<>();
-            page.keysByPartition(engine)
+            List<QueryableEntry> usable = page.entries().stream()
+                    .filter(entry -> !unusable.leavesOut(entry::getKey))
+                    .toList();
+            new Page(usable, page.last())
+                    .keysByPartition(engine)
                     .forEach((partition, keys) -> sent.add(send(partition, keys, processor, search.predicate())));
             CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)).join();
             sent.forEach(answer -> answers.accept(answer.join()));

@@ -126,6 +126,8 @@ class UserTableTest {
             CREATE TABLE people (id integer PRIMARY KEY, name text, email text, visits integer);
             CREATE TABLE cached_people (LIKE people INCLUDING ALL);
             CREATE TABLE json_people (LIKE people INCLUDING ALL);
+            CREATE TABLE pages (path text PRIMARY KEY, amount integer);
+            CREATE TABLE site_pages (site integer DEFAULT 1, path text, amount integer, PRIMARY KEY (site, path));
             CREATE TABLE wide (id integer PRIMARY KEY, small text, large text)""";
 
     private static final String MAPS = Shop.map("customers")
@@ -153,6 +155,8 @@ class UserTableTest {
             + Shop.map("people", "value-format: columns")
             + Shop.map("cached_people", "value-format: columns", "whole-map-calls: memory")
             + Shop.map("json_people")
+            + Shop.map("pages")
+            + Shop.map("site_pages")
             + Shop.map("wide", "max-value-bytes: 100")
             + "whole-map-calls: stored\n";
 
@@ -724,6 +728,34 @@ class UserTableTest {
                 .containsExactly("-2:100", "-1:50");
         listed.clear();
         assertThat(shop.query("SELECT store FROM shop.listed")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pages", "site_pages"})
+    void a_row_whose_key_is_too_long_is_named_and_keeps_no_call_from_the_other_rows(String name) {
+        String insert = "INSERT INTO shop." + name + " (path, amount) ";
+        shop.execute(insert + "SELECT 'page ' || n, n % 2 FROM generate_series(1, 200) AS n");
+        shop.execute(insert + "VALUES ('long' || repeat('g', 600), 0)");
+        IMap<String, HazelcastJsonValue> pages = client.getMap(name);
+        String[] naming = {"longggg", "keys have 1 to 512", "\"shop\".\"" + name + "\"", "with SQL"};
+        Set<Object> loaded = ConcurrentHashMap.newKeySet();
+
+        pages.addEntryListener(
+                (EntryLoadedListener<String, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
+        pages.loadAll(true);
+        await().untilAsserted(() -> assertThat(loaded).hasSize(200));
+
+        var entries = pages.iterator(1);
+        assertThatThrownBy(entries::next).hasMessageContainingAll(naming);
+        assertThat(entries.next().getKey()).contains("page 1");
+        for (String exported : pages.keySet(Predicates.like("path", "long%"))) {
+            assertThatThrownBy(() -> pages.set(exported, json("{}"))).hasMessageContainingAll(naming);
+        }
+
+        assertThatThrownBy(() -> pages.removeAll(Predicates.equal("amount", 0))).hasMessageContainingAll(naming);
+        assertThat(pages.size()).isEqualTo(101);
+        assertThatThrownBy(pages::clear).hasMessageContainingAll(naming).hasMessageNotContaining("Repeat");
+        assertThat(pages.size()).isEqualTo(1);
     }
 
     @Test
