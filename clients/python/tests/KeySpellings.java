@@ -1,4 +1,5 @@
 import io.throughline.mapstore.CompositeKey;
+import io.throughline.mapstore.config.TableShape.BaseType;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.KeyPart;
 import io.throughline.mapstore.config.TableShape.Kind;
@@ -42,7 +43,7 @@ public class KeySpellings {
                     .toArray());
         }
         CompositeKeys keys = new CompositeKeys(kinds.stream()
-                .map(kind -> new KeyPart(new Column("part", "part", kind, false, true, false), 0))
+                .map(kind -> new KeyPart(new Column("part", "part", kind, false, true, false, false, type(kind)), 0))
                 .toList());
         try {
             keys.check(decoded(fields[2]));
@@ -52,11 +53,16 @@ public class KeySpellings {
         }
     }
 
+    private static BaseType type(Kind kind) {
+        return new BaseType("pg_catalog", kind == Kind.OTHER ? "bpchar" : "text", false);
+    }
+
     private static Object part(Kind kind, String text) {
-        if (kind == Kind.TEXT || text.endsWith("infinity")) {
+        if (kind == Kind.TEXT || kind == Kind.OTHER || text.endsWith("infinity")) {
             return text;
         }
         return switch (kind) {
+            case BOOLEAN -> Boolean.valueOf(text);
             case SMALLINT -> Short.valueOf(text);
             case INTEGER -> Integer.valueOf(text);
             case BIGINT -> Long.valueOf(text);

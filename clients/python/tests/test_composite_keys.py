@@ -19,12 +19,14 @@ import pytest
 from grid_under_test import GridUnderTest
 from patience import PATIENCE
 from throughline import composite_key
-from throughline.key_sql import SeveralColumns
+from throughline.key_sql import SpeltColumns
 from throughline.rows import InvalidRow, KeyType
 from throughline.settings import MapSettings, ValueFormat
 from throughline.table_shape import KeyPart, TableShape
 
 JAVA_KINDS = {
+    "bool": "BOOLEAN",
+    "bpchar": "OTHER",
     "int2": "SMALLINT",
     "int4": "INTEGER",
     "int8": "BIGINT",
@@ -47,6 +49,10 @@ def random_part(random: Random, kind: str) -> object:
         return random.choice([0, -limit, limit - 1, random.randrange(-limit, limit), random.randrange(100)])
     if kind in ("text", "varchar"):
         return random.choice(["null", "17", " ", *["".join(random.choices(CHARACTERS, k=random.randrange(12)))] * 9])
+    if kind == "bpchar":
+        return str(random_part(random, "text")).rstrip(" ")
+    if kind == "bool":
+        return random.random() < 0.5
     if kind == "uuid":
         return UUID(int=random.getrandbits(random.choice([8, 128])))
     if random.random() < 0.1:
@@ -105,9 +111,13 @@ def database(grid: GridUnderTest) -> Iterator[psycopg.Connection]:
         yield connection
 
 
+def key_sql(kinds: list[str]) -> SpeltColumns:
+    return SpeltColumns("t", [KeyPart(f"part{index}", kind) for index, kind in enumerate(kinds)], "")
+
+
 def printed_by_postgresql(database: psycopg.Connection, kinds: list[str], values: list[str], parameters: dict[str, str]) -> str:
     names = [f"part{index}" for index in range(len(kinds))]
-    query = f"SELECT {SeveralColumns(names, kinds, '').sent} FROM (SELECT {', '.join(values)}) AS target ({', '.join(names)})"
+    query = f"SELECT {key_sql(kinds).sent} FROM (SELECT {', '.join(values)}) AS target ({', '.join(names)})"
     return database.execute(query, parameters).fetchone()[0]
 
 
@@ -134,7 +144,7 @@ def test_both_languages_accept_only_the_keys_that_postgresql_prints_as_they_are(
         assert (in_python == "accepted") == (in_java == "accepted"), (kinds, key, in_python, in_java)
         if in_python == "accepted":
             accepted += 1
-            assert printed_by_postgresql(database, kinds, SeveralColumns(kinds, kinds, "").columns_of("%(key)s"), {"key": key}) == key
+            assert printed_by_postgresql(database, kinds, key_sql(kinds).columns_of("%(key)s"), {"key": key}) == key
         elif (right := named_spelling(in_python)) and named_spelling(in_java):
             corrected += 1
             assert right == named_spelling(in_java), (kinds, key)
@@ -147,6 +157,7 @@ def test_both_languages_accept_only_the_keys_that_postgresql_prints_as_they_are(
     [
         ("int4 int8", "17,2", "[17, 2]"),
         ("int4 int8", '["17","+02"]', "[17, 2]"),
+        ("bool bpchar", "t, 'de '", '[true, "de"]'),
         ("text int2", str(("a, b", 2)), '["a, b", 2]'),
         ("text text", json.dumps(["é😀", 1]), '["é😀", "1"]'),
         ("uuid date", f"[{'A' * 32}, 2026-01-31]", f'["{UUID("a" * 32)}", "2026-01-31"]'),
@@ -157,7 +168,7 @@ def test_another_spelling_is_refused_with_the_right_one(kinds: str, key: str, ri
     assert named_spelling(check(kinds.split(), key)) == right
 
 
-@pytest.mark.parametrize("parts", [(), (1,), ((1, 2),), (1, True), (1, 2.0), (1, None), (1, b"a"), (1, Decimal(2))])
+@pytest.mark.parametrize("parts", [(), (1,), ((1, 2),), (1, 2.0), (1, None), (1, b"a"), (1, Decimal(2))])
 def test_what_is_no_key_of_several_columns_is_refused(parts: tuple) -> None:
     with pytest.raises(TypeError):
         composite_key(*parts)

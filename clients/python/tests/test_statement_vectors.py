@@ -156,6 +156,13 @@ def test_the_sql_for_generated_keys_is_that_of_the_vectors(case, value):
     assert vectors_of(settings, value) == TABLE_VECTORS[case]
 
 
+@pytest.mark.parametrize("kind", ["enum", "bpchar"])
+def test_the_sql_for_a_spelt_key_is_that_of_the_vectors(kind):
+    shape = TableShape('"s"."5%"', (KeyPart("it's 5%", kind),), True, False, (TableColumn("it's 5%", "id", "", False, False),))
+
+    assert vectors_of(MapSettings("m", ValueFormat.JSON, "throughline", 100, shape=shape), "{}") == TABLE_VECTORS[f"{kind} keys"]
+
+
 def test_the_vectors_have_every_format():
     assert {formats.split()[-4] for formats in VECTORS} == {each.value for each in KeyFormat}
     assert {formats.split()[-2] for formats in VECTORS} == {each.value for each in ValueFormat}

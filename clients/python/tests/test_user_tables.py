@@ -58,6 +58,10 @@ CREATE TABLE memberships (person uuid, club varchar(3), PRIMARY KEY (person, clu
 CREATE TABLE readings (day date, local timestamp(3), at timestamptz, level integer, PRIMARY KEY (day, local, at)) PARTITION BY RANGE (day);
 CREATE TABLE all_readings PARTITION OF readings DEFAULT;
 CREATE TABLE invoices (tenant text, number serial, paid boolean, PRIMARY KEY (tenant, number));
+CREATE TYPE channel AS ENUM ('mail', 'push');
+CREATE TABLE links (country char(3), urgent boolean, channel channel, amount integer, UNIQUE (channel, urgent, country));
+CREATE TABLE countries (code char(3) PRIMARY KEY, amount integer);
+CREATE TABLE days (day date PRIMARY KEY, amount integer);
 GRANT ALL ON ALL TABLES IN SCHEMA public TO throughline;
 GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO throughline;
 GRANT USAGE ON SCHEMA public TO throughline;
@@ -79,6 +83,9 @@ MAPS = f"""\
   lines: {{table: order_lines, shard: {SHARD}, value-format: json, columns: {{"order %s": {{field: order}}}}}}
   memberships: {{table: memberships, shard: {SHARD}, value-format: json}}
   readings: {{table: readings, shard: {SHARD}, value-format: json}}
+  links: {{table: links, shard: {SHARD}, value-format: json, key-column: [channel, urgent, country]}}
+  countries: {{table: countries, shard: {SHARD}, value-format: json}}
+  days: {{table: days, shard: {SHARD}, value-format: json}}
   invoices: {{table: invoices, shard: {SHARD}, value-format: json}}
 """
 
@@ -386,6 +393,30 @@ def test_a_link_table_has_rows_without_other_columns(patient, database, path):
     assert clubs() == {'"é\n', "😀\\'"}
     memberships.remove(first)
     assert clubs() == {"😀\\'"}
+
+
+@pytest.mark.parametrize(
+    ("name", "good", "misspelt", "impossible"),
+    [
+        ("links", composite_key("mail", True, "de"), '["mail", true, "de "]', composite_key("fax", True, "de")),
+        ("countries", "deu", "deu ", "deut"),
+        ("days", "2026-01-31", " 2026-01-31", "2026-02-30"),
+    ],
+)
+def test_enums_booleans_padded_texts_and_dates_are_keys(patient, database, path, name, good, misspelt, impossible):
+    rows = patient.map(name)
+    assert rows.put_if_absent(good, value(amount=1)).applied
+    row = rows.put_if_absent(good, value()).current
+    assert rows.replace(good, row, row).applied
+    outcomes = rows.put_each({good: value(amount=2), impossible: value(amount=3)})
+    assert outcomes[good].or_raise() is path
+    with pytest.raises(RefusedError):
+        outcomes[impossible].or_raise()
+    with pytest.raises(RefusedError, match="must be spelt"):
+        rows.get(misspelt)
+    assert database.execute(f"SELECT amount FROM {name}").fetchall() == [(2,)]
+    rows.remove(good)
+    assert database.execute(f"SELECT amount FROM {name}").fetchall() == []
 
 
 def test_dates_and_times_in_a_key_do_not_depend_on_the_zone_of_the_database(patient, database, path, key):

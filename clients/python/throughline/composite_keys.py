@@ -1,4 +1,4 @@
-"""Spells and reads the keys of a table whose primary key has several columns, as KeyParts.java does.
+"""Spells and reads the keys of a table whose key has several columns, as KeyParts.java does.
 
 The spelling is that of jsonb_build_array(...)::text in the time zone UTC, so that PostgreSQL can print a row's key.
 """
@@ -20,7 +20,9 @@ _TIME = re.compile(
     r"(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,6})0{0,3})?)? ?(Z|[+-]\d\d(?::?[0-5]\d(?::[0-5]\d)?)?)?)?", re.ASCII
 )
 _BITS = {"int2": 32, "int4": 32, "int8": 64}
+_BOOLEANS = {"true": True, "t": True, "1": True, "false": False, "f": False, "0": False}
 _EXPECTED = {
+    "bool": "boolean",
     "int2": "smallint",
     "int4": "integer",
     "int8": "bigint",
@@ -32,9 +34,10 @@ _EXPECTED = {
 
 
 def composite_key(*parts: int | str | UUID | date | datetime) -> str:
-    """Returns the key of a row whose primary key has several columns. For example, composite_key(17, "a") is '[17, "a"]'.
+    """Returns the key of a row whose key has several columns. For example, composite_key(17, "a") is '[17, "a"]'.
 
-    The parts have the order of the primary key. A timestamptz takes a datetime with a time zone, and a timestamp takes one without.
+    The parts have the order of the key's columns. An enum takes its label, and a char(n) its text without the padding.
+    A timestamptz takes a datetime with a time zone, and a timestamp takes one without.
 
     Raises:
         TypeError: there are fewer than two parts, or a part has another type.
@@ -46,7 +49,7 @@ def composite_key(*parts: int | str | UUID | date | datetime) -> str:
 
 
 def _in_json(part: object) -> int | str:
-    if isinstance(part, (int, str)) and not isinstance(part, bool):
+    if isinstance(part, (int, str)):
         return part
     if isinstance(part, UUID):
         return str(part)
@@ -54,7 +57,7 @@ def _in_json(part: object) -> int | str:
         return _time_text(part)
     if isinstance(part, date):
         return date.isoformat(part)
-    raise TypeError(f"A part of a key is an int, a str, a UUID, a date or a datetime, and not a {type(part).__name__}.")
+    raise TypeError(f"A part of a key is an int, a bool, a str, a UUID, a date or a datetime, and not a {type(part).__name__}.")
 
 
 def _time_text(time: datetime) -> str:
@@ -72,6 +75,9 @@ def _time_text(time: datetime) -> str:
 
 def right_spelling(kinds: Sequence[str], key: str) -> str:
     """Takes the base types of the key's columns, and any reasonable spelling of a key. Raises ValueError."""
+    if len(kinds) == 1:
+        part = part_of(kinds[0], key)
+        return part if isinstance(part, str) else json.dumps(part)
     texts = _split(key)
     if len(texts) != len(kinds):
         raise ValueError(f"it has {len(texts)} part{'' if len(texts) == 1 else 's'}")
@@ -99,7 +105,7 @@ def part_of(kind: str, text: str) -> int | str:
     if kind not in _EXPECTED:
         if re.search("[\0\ud800-\udfff]", text):
             raise ValueError("a part holds a NUL or a lone surrogate")
-        return text
+        return text.rstrip(" ") if kind == "bpchar" else text
     try:
         return _in_json(_parsed(kind, text.strip()))
     except ValueError:
@@ -110,6 +116,9 @@ def _parsed(kind: str, text: str) -> object:
     if kind in _BITS:
         if _NUMBER.fullmatch(text) and -(1 << _BITS[kind] - 1) <= int(text) < 1 << _BITS[kind] - 1:
             return int(text)
+    elif kind == "bool":
+        if text.lower() in _BOOLEANS:
+            return _BOOLEANS[text.lower()]
     elif kind == "uuid":
         if _UUID.fullmatch(text):
             return UUID(text)

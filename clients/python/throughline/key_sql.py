@@ -1,10 +1,12 @@
-"""How statements name the key of a user's table, which they call target. KeySql.java and SeveralColumns.java explain the forms."""
+"""How statements name the key of a user's table, which they call target. SpeltColumns.java and PartSql.java explain the forms."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-_TYPES = {"int2": "integer", "int4": "integer", "int8": "bigint", "varchar": "text"}
+from throughline.table_shape import KeyPart, identifier, literal
+
+_TYPES = {"bool": "boolean", "int2": "integer", "int4": "integer", "int8": "bigint", "varchar": "text"}
 
 
 class OneColumn:
@@ -28,22 +30,22 @@ class OneColumn:
         return f"{select} WHERE {self.sent} = ANY ({self._keys}){further}"
 
 
-class SeveralColumns:
-    """A key of several columns, which is sent as the text of a JSON array. No index has that text, so conditions compare its parts."""
+class SpeltColumns:
+    """A key that is sent as a text: a JSON array for several columns, or the text of one column such as a date."""
 
-    def __init__(self, columns: Sequence[str], kinds: Sequence[str], keys: str):
-        self._columns = columns
-        self._types = [_TYPES.get(kind, kind) for kind in kinds]
+    def __init__(self, table: str, parts: Sequence[KeyPart], keys: str):
+        self._parts = [_EnumPart(table, part) if part.kind == "enum" else _Part(part) for part in parts]
         self._keys = keys
-        self.sent = f"jsonb_build_array({', '.join(map(_printed, columns, self._types))})::text"
-        nulls = [f"(SELECT NULL::{type})" for type in self._types]
+        array = f"jsonb_build_array({', '.join(part.printed() for part in self._parts)})"
+        self.sent = f"({array} ->> 0)" if len(parts) == 1 else f"{array}::text"
+        nulls = [f"(SELECT {part.null})" for part in self._parts]
         self.joins_source = f"({self.equals('source.key')} OR {self._equal(nulls)})"
 
     def columns_of(self, key: str) -> list[str]:
-        return [f"({key}::jsonb ->> {index})::{type}" for index, type in enumerate(self._types)]
+        return [part.parsed(self._text(key, index)) for index, part in enumerate(self._parts)]
 
     def equals(self, key: str) -> str:
-        return self._equal(self.columns_of(key))
+        return self._equal([part.sought(self._text(key, index)) for index, part in enumerate(self._parts)])
 
     def among_keys(self, query: str) -> str:
         return f"USING ({query} OFFSET 0) AS source WHERE {self.joins_source}"
@@ -52,12 +54,53 @@ class SeveralColumns:
         return f"""SELECT found.* FROM (SELECT DISTINCT unnest({self._keys})) AS wanted (key),
             LATERAL ({select} WHERE {self.equals("wanted.key")}{further} OFFSET 0) AS found"""
 
-    def _equal(self, parts: list[str]) -> str:
-        return " AND ".join(map("{} = {}".format, self._columns, parts))
+    def _text(self, key: str, index: int) -> str:
+        return key if len(self._parts) == 1 else f"({key}::jsonb ->> {index})"
+
+    def _equal(self, values: list[str]) -> str:
+        return " AND ".join(f"{part.compared} = {values[index]}" for index, part in enumerate(self._parts))
 
 
-def _printed(column: str, type: str) -> str:
-    """JSON would show a time in the session's zone. The pattern leaves "infinity" as it is."""
-    if type == "timestamptz":
-        return f"regexp_replace(to_jsonb({column}::{type} AT TIME ZONE 'UTC') #>> '{{}}', '(?<=[0-9])$', '+00:00')"
-    return f"{column}::{type}"
+class _Part:
+    """Converts between one column of a key and its text."""
+
+    def __init__(self, part: KeyPart):
+        self._column = f"target.{identifier(part.name)}"
+        self._type = _TYPES.get(part.kind, part.kind)
+        self.compared = self._column
+        self.null = f"NULL::{self._type}"
+
+    def printed(self) -> str:
+        """JSON would show a time in the session's zone. The pattern leaves "infinity" as it is."""
+        value = f"{self._column}::{'text' if self._type in ('bpchar', 'enum') else self._type}"
+        if self._type == "timestamptz":
+            return f"regexp_replace(to_jsonb({value} AT TIME ZONE 'UTC') #>> '{{}}', '(?<=[0-9])$', '+00:00')"
+        return value
+
+    def parsed(self, text: str) -> str:
+        return f"{text}::{self._type}"
+
+    def sought(self, text: str) -> str:
+        return self.parsed(text)
+
+
+class _EnumPart(_Part):
+    """A label that the enum lacks is an error where it is parsed, and matches no row where it is sought."""
+
+    def __init__(self, table: str, part: KeyPart):
+        super().__init__(part)
+        self._table = table
+        self._name = part.name
+        self.compared = _without_domain(self._column)
+        self.null = _without_domain(f"(NULL::{table}).{identifier(part.name)}")
+
+    def parsed(self, text: str) -> str:
+        fields = f"json_build_object({literal(self._name)}, {text})::json"
+        return _without_domain(f"(json_populate_record(ROW((NULL::{self._table}).*)::{self._table}, {fields})).{identifier(self._name)}")
+
+    def sought(self, text: str) -> str:
+        return f"(SELECT enum_range({self.null}))[array_position((SELECT enum_range({self.null})::text[]), {text})]"
+
+
+def _without_domain(value: str) -> str:
+    return f"CASE WHEN true THEN {value} END"

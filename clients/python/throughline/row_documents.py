@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
-from uuid import UUID
 
 from throughline.composite_keys import part_of
 from throughline.rows import InvalidRow, Key
@@ -47,6 +46,7 @@ def row_fields(shape: TableShape, key: Key, document: str) -> RowFields:
     """Takes valid JSON, and raises InvalidRow. It drops the fields of read-only columns, so that a value can be read and put back."""
     parts = json.loads(str(key)) if shape.has_composite_key else [key]
     of_key = {each.name: part for each, part in zip(shape.key_parts, parts)}
+    kinds = {each.name: each.kind for each in shape.key_parts}
     for each in shape.key_parts:
         _check_fits(each, of_key[each.name], "a part of the key" if shape.has_composite_key else "the key")
     if not document.lstrip().startswith("{"):
@@ -62,7 +62,7 @@ def row_fields(shape: TableShape, key: Key, document: str) -> RowFields:
             )
         if field in given:
             raise _invalid(f"the value has the field {field!r} twice")
-        if column.name in of_key and value is not None and not _is_part(value, column, of_key[column.name]):
+        if column.name in of_key and value is not None and not _is_part(value, kinds[column.name], of_key[column.name]):
             must = "agree with" if shape.has_composite_key else "be"
             raise _invalid(f"the field {field!r} is {text[:80]}, and it must {must} the key or be left out")
         if column.writable:
@@ -93,7 +93,7 @@ def _check_fits(column: KeyPart, part: Key, subject: str) -> None:
     """PostgreSQL would cut spaces off the end of a longer text and round a finer time, and so write another key's row."""
     if column.limit is None or not isinstance(part, str):
         return
-    if column.kind == "varchar":
+    if column.kind in ("varchar", "bpchar"):
         size, unit = len(part), "characters"
     else:
         size, unit = len(part.partition(".")[2].partition("+")[0]), "digits after the second"
@@ -101,9 +101,10 @@ def _check_fits(column: KeyPart, part: Key, subject: str) -> None:
         raise InvalidRow("KEY_INVALID", f"{subject} has more than the {column.limit} {unit} of the column {column.name}")
 
 
-def _is_part(value: Any, column: TableColumn, part: Key) -> bool:
+def _is_part(value: Any, kind: str, part: Key) -> bool:
+    text = json.dumps(value) if isinstance(value, bool) else value
     try:
-        return isinstance(value, str) and part_of(column.kind, value) == (str(part) if isinstance(part, UUID) else part)
+        return isinstance(text, str) and part_of(kind, text) == part_of(kind, part if isinstance(part, str) else str(part))
     except ValueError:
         return False
 

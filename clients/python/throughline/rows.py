@@ -15,7 +15,7 @@ from hazelcast.serialization.serialization_const import CONSTANT_TYPE_INTEGER, C
 from throughline import serialized
 from throughline.composite_keys import right_spelling
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
-from throughline.table_shape import TableShape
+from throughline.table_shape import KeyPart, TableShape
 
 MAX_KEY_BYTES = 512
 _MAX_SERIALIZED_KEY_BYTES = 2048
@@ -50,6 +50,8 @@ class KeyType(ABC):
     def of(settings: MapSettings) -> "KeyType":
         if settings.shape and settings.shape.has_composite_key:
             return _CompositeKeys(settings.shape)
+        if settings.shape and settings.shape.has_spelt_key:
+            return _SpeltKeys(settings.shape.key_parts[0])
         if settings.plain and settings.key_format is KeyFormat.ANY:
             return _ShortOrLongKeys()
         return _KEY_TYPES[settings.key_format]
@@ -95,6 +97,25 @@ class _CompositeKeys(_TextKeys):
 
     def _form(self) -> str:
         return f"[{', '.join(part.name for part in self._parts)}]"
+
+
+class _SpeltKeys(_TextKeys):
+    """The keys of one column whose type has no key format, such as a date. They too have only one spelling."""
+
+    def __init__(self, part: KeyPart):
+        self._part = part
+
+    def column(self, key: Any) -> str:
+        if not isinstance(key, str):
+            raise _wrong_key_type(key, f"strings with the text of the column {self._part.name}")
+        super().column(key)
+        try:
+            right = right_spelling([self._part.kind], key)
+        except ValueError as fault:
+            raise InvalidRow("KEY_INVALID", f"the key {fault}") from None
+        if right != key:
+            raise InvalidRow("KEY_INVALID", f"the key must be spelt '{right}', because a row has only one key")
+        return key
 
 
 class _NumberKeys(KeyType):

@@ -19,7 +19,7 @@ from throughline.errors import SettingsError
 from throughline.server import Server
 from throughline.settings import KeyFormat, MapSettings, Settings
 from throughline.table_settings import UserTable
-from throughline.table_shape import KeyPart, TableColumn, TableShape, quoted
+from throughline.table_shape import SPELT_KINDS, KeyPart, TableColumn, TableShape, quoted
 
 _log = logging.getLogger("throughline")
 
@@ -51,22 +51,26 @@ step (number, type, modifier, in_array, depth) AS (
     FROM step JOIN pg_type ON oid = type
     WHERE typtype = 'd' OR (typcategory = 'A' AND typstorage <> 'p' AND NOT in_array))
 SELECT DISTINCT ON (attnum) attname AS name,
-    CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END AS kind, in_array,
-    nullif(modifier, -1) - CASE WHEN typname = 'varchar' THEN 4 ELSE 0 END AS length,
+    CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname WHEN typtype = 'e' THEN 'enum' ELSE '' END AS kind, in_array,
+    nullif(modifier, -1) - CASE WHEN typname IN ('varchar', 'bpchar') THEN 4 ELSE 0 END AS length,
     attgenerated <> '' OR attidentity = 'a' AS computed,
     attidentity <> '' OR EXISTS (
         SELECT FROM pg_attrdef AS fallback JOIN pg_depend ON classid = 'pg_attrdef'::regclass AND objid = fallback.oid
         JOIN pg_class AS sequence ON refclassid = 'pg_class'::regclass AND sequence.oid = refobjid AND sequence.relkind = 'S'
         WHERE adrelid = attrelid AND adnum = attnum) AS from_sequence,
     coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true) AS deterministic,
-    EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
-        AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum) AS is_unique,
     (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p') AS key_position,
-    EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND NOT (indimmediate AND indisvalid)) AS key_is_lax,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey))
         AS can_collide
 FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
 ORDER BY attnum, depth DESC"""
+
+# An expression has no attribute, so its index fails the count.
+_UNIQUE_INDEXES = """
+SELECT array_agg(attname::text ORDER BY place) FROM pg_index, generate_series(0, indnkeyatts - 1) AS place, pg_attribute
+WHERE indrelid = %s::oid AND indisunique AND indisvalid AND indimmediate AND indpred IS NULL
+    AND attrelid = indrelid AND attnum = indkey[place]
+GROUP BY indexrelid, indnkeyatts HAVING count(*) = indnkeyatts"""
 
 _KEY_FORMATS = {
     "int2": KeyFormat.INTEGER,
@@ -76,9 +80,9 @@ _KEY_FORMATS = {
     "varchar": KeyFormat.TEXT,
     "uuid": KeyFormat.UUID,
 }
-_PART_KINDS = {*_KEY_FORMATS, "date", "timestamp", "timestamptz"}
+_PART_KINDS = {*_KEY_FORMATS, *SPELT_KINDS}
 _DOCUMENTS = {"json", "jsonb"}
-_KINDS = {*_PART_KINDS, *_DOCUMENTS, "bool", "float4", "float8", "numeric", "bytea", "time"}
+_KINDS = {*_KEY_FORMATS, *_DOCUMENTS, "date", "timestamp", "timestamptz", "bool", "float4", "float8", "numeric", "bytea", "time"}
 
 
 def look_up(settings: Settings, map: MapSettings, table: UserTable) -> MapSettings:
@@ -110,12 +114,13 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
         raise SettingsError(f"{where}: {table.shard} has no table {table.name}. Name the table as the members do.")
     oid, schema, name, is_view, own_guards_only = relation
     attributes: list[Any] = connection.cursor(row_factory=namedtuple_row).execute(_ATTRIBUTES, [oid]).fetchall()
-    keys = [each for each in attributes if (each.name == table.key_column if table.key_column else each.key_position)]
-    keys.sort(key=lambda each: each.key_position)
-    if not _can_be_key(keys, is_view):
+    primary = sorted((each for each in attributes if each.key_position), key=lambda each: each.key_position)
+    names = table.key_column.split(",") if table.key_column else [each.name for each in primary]
+    keys = [each for wanted in names for each in attributes if each.name == wanted and _can_be_part(each)]
+    if not keys or len(keys) < len(names) or not (is_view or (names,) in connection.execute(_UNIQUE_INDEXES, [oid]).fetchall()):
         raise SettingsError(
-            f"{where}: the key of {table.name} must be one unique column of type smallint, integer, bigint, uuid, text or varchar,"
-            " with a deterministic collation, or a primary key of several such columns, dates and timestamps that is not deferrable."
+            f"{where}: the key of {table.name} must be the columns of a unique index that is neither partial nor deferrable, in its order."
+            " They may be whole numbers, UUIDs, booleans, enums, dates, timestamps, and texts with a deterministic collation."
             " Set key-column as the members do."
         )
     for (zone,) in connection.execute(_CLIENTS_ZONE):
@@ -133,7 +138,7 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
         columns=tuple(_column(each, table, each in keys) for each in attributes if not table.rule_of(each.name).omit),
         own_guards_only=own_guards_only,
     )
-    return replace(map, key_format=KeyFormat.TEXT if shape.has_composite_key else _KEY_FORMATS[keys[0].kind], shape=shape)
+    return replace(map, key_format=KeyFormat.TEXT if shape.has_spelt_key else _KEY_FORMATS[keys[0].kind], shape=shape)
 
 
 def _spellings(part: str) -> list[str]:
@@ -141,12 +146,8 @@ def _spellings(part: str) -> list[str]:
     return [part[1:-1].replace('""', '"')] if part.startswith('"') else [part.lower(), part]
 
 
-def _can_be_key(attributes: list[Any], is_view: bool) -> bool:
-    if not attributes or any(each.in_array or not each.deterministic for each in attributes):
-        return False
-    if len(attributes) > 1:
-        return all(each.kind in _PART_KINDS and not each.key_is_lax for each in attributes)
-    return attributes[0].kind in _KEY_FORMATS and (attributes[0].is_unique or is_view)
+def _can_be_part(attribute: Any) -> bool:
+    return bool(attribute.kind in _PART_KINDS and attribute.deterministic and not attribute.in_array)
 
 
 def _column(attribute: Any, table: UserTable, is_key: bool) -> TableColumn:

@@ -18,7 +18,7 @@ class ColumnRule:
 
 @dataclass(frozen=True)
 class UserTable:
-    """The name is as throughline.yaml has it. Without a key column, the table's primary key is the key."""
+    """The name is as throughline.yaml has it. Commas separate several key columns. Without any, the table's primary key is the key."""
 
     name: str
     shard: str
@@ -38,7 +38,7 @@ def read_user_table(map: Section, shards: Sequence[str]) -> UserTable:
     return UserTable(
         name=map.text("table"),
         shard=map.choice("shard", shards[0] if len(shards) == 1 else None, shards),
-        key_column=map.text("key-column", ""),
+        key_column=",".join(map.one_or_more("key-column")),
         read_only=map.flag("read-only"),
         allow_inserts=map.flag("allow-inserts"),
         has_records=map.choice("value-format", "json", ["json", "columns"]) == "columns",

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+# These types of key columns have no key format.
+SPELT_KINDS = {"bool", "bpchar", "enum", "date", "timestamp", "timestamptz"}
+
 
 @dataclass(frozen=True)
 class TableColumn:
@@ -27,8 +30,8 @@ class KeyPart:
     """One column of the key.
 
     Attributes:
-    kind: the name of the base type.
-    limit: the most characters of a varchar, or the digits of a second that a timestamp keeps. It is None if the type states none.
+    kind: the name of the base type, or "enum".
+    limit: the most characters of a text, or the digits of a second that a timestamp keeps. It is None if the type states none.
     generated: whether PostgreSQL computes the column from the row's other columns.
     """
 
@@ -42,7 +45,7 @@ class KeyPart:
 class TableShape:
     """Attributes:
     name: the table with its schema, as it stands in SQL.
-    key_parts: the key's columns, in the order of the primary key.
+    key_parts: the key's columns, in the order of their index.
     inserts_keys: False if a put must not insert a row, because a sequence makes the keys.
     columns: those that values have, in the table's order.
     own_guards_only: whether the role is a user, which reaches the guards of keys through a view.
@@ -59,6 +62,20 @@ class TableShape:
     def has_composite_key(self) -> bool:
         return len(self.key_parts) > 1
 
+    @property
+    def has_spelt_key(self) -> bool:
+        """Whether the map's keys are strings that spell the values of several columns, or of one such as a date."""
+        return self.has_composite_key or self.key_parts[0].kind in SPELT_KINDS
 
-def quoted(identifier: str) -> str:
-    return '"' + identifier.replace('"', '""') + '"'
+
+def quoted(name: str) -> str:
+    return '"' + name.replace('"', '""') + '"'
+
+
+def identifier(name: str) -> str:
+    """Quotes a name for psycopg, which needs each percent sign doubled."""
+    return quoted(name).replace("%", "%%")
+
+
+def literal(text: str) -> str:
+    return ("E'" if "\\" in text else "'") + text.replace("\\", "\\\\").replace("'", "''").replace("%", "%%") + "'"

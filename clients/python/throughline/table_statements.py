@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from throughline.key_sql import OneColumn, SeveralColumns
-from throughline.table_shape import TableColumn, TableShape, quoted
+from throughline.key_sql import OneColumn, SpeltColumns
+from throughline.table_shape import TableColumn, TableShape, identifier, literal
 
 # Milliseconds since 1970 on the shard's clock.
 NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
@@ -38,19 +38,19 @@ class TableStatements:
         self._shape = shape
         self._key_type = key_type
         self._name = shape.name.replace("%", "%%")
-        self.name_literal = _literal(shape.name)
+        self.name_literal = literal(shape.name)
         self._table = f"{self._name} AS target"
         self._keys = f"%(keys)s::{key_type}[]"
-        self._key_names = [_identifier(part.name) for part in shape.key_parts]
-        in_target, kinds = [f"target.{name}" for name in self._key_names], [part.kind for part in shape.key_parts]
-        self._key = SeveralColumns(in_target, kinds, self._keys) if shape.has_composite_key else OneColumn(in_target[0], self._keys)
+        self._key_names = [identifier(part.name) for part in shape.key_parts]
+        first = f"target.{self._key_names[0]}"
+        self._key = SpeltColumns(self._name, shape.key_parts, self._keys) if shape.has_spelt_key else OneColumn(first, self._keys)
         self._key_is_generated = any(part.generated for part in shape.key_parts)
         self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
         self._guards = "throughline.own_row_guard AS row" if shape.own_guards_only else "throughline.row_guard AS row"
         self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
         self._admitted = f"(SELECT row.admitted[2] FROM {self._guards} WHERE {self._is_guard}) IS NOT NULL"
-        fields = ", ".join(f"{_readable(column)} AS {_identifier(column.field)}" for column in shape.columns)
-        columns = ", ".join(f"target.{_identifier(column.name)}" for column in shape.columns)
+        fields = ", ".join(f"{_readable(column)} AS {identifier(column.field)}" for column in shape.columns)
+        columns = ", ".join(f"target.{identifier(column.name)}" for column in shape.columns)
         # Only the printing is done in UTC, as UserLayout.java explains.
         self._document = f"""(SELECT (ARRAY[set_config('TimeZone', 'UTC', true),
             (SELECT row_to_json(fields.*)::text FROM (SELECT {fields}) AS fields), set_config('TimeZone', NULL, true)])[2]
@@ -130,7 +130,7 @@ class TableStatements:
             ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
-        names = ", ".join([*self._without_generated(self._key_names), *map(_identifier, columns)])
+        names = ", ".join([*self._without_generated(self._key_names), *map(identifier, columns)])
         key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
         values = ", ".join([*self._without_generated(self._key.columns_of(key)), *map(self._sparing_sequence, columns)])
         return f"({names}) OVERRIDING SYSTEM VALUE" if names else "", values
@@ -146,16 +146,16 @@ class TableStatements:
         return [*notes, _REFUSE_OTHER_KEY] if self._key_is_generated else []
 
     def _assignments(self, columns: Sequence[str]) -> str:
-        return "SET " + ", ".join(f"{_identifier(name)} = {self._updated_value(name)}" for name in columns)
+        return "SET " + ", ".join(f"{identifier(name)} = {self._updated_value(name)}" for name in columns)
 
     def _updated_value(self, column: str) -> str:
-        return self._sparing_sequence(column, f" OR {_field(column)} = target.{_identifier(column)}")
+        return self._sparing_sequence(column, f" OR {_field(column)} = target.{identifier(column)}")
 
     def _sparing_sequence(self, column: str, harmless: str = "") -> str:
         field = _field(column)
         if column not in self._from_sequences:
             return field
-        words = _literal(f" together with {column} = ")
+        words = literal(f" together with {column} = ")
         return f"""CASE WHEN {field} IS NULL{harmless} THEN {field}
             WHEN throughline.refuse_new_key(concat(source.key, {words}, {field}, ' (leave that field out)')) IS NULL THEN NULL END"""
 
@@ -174,19 +174,11 @@ class TableStatements:
             WHERE {self._is_guard} AND row.key = ANY ({self._keys}::text[]) AND row.admitted[2] IS NOT NULL"""
 
 
-def _identifier(name: str) -> str:
-    return quoted(name).replace("%", "%%")
-
-
 def _readable(column: TableColumn) -> str:
     """An extension may give its type a JSON form that PostgreSQL cannot read back."""
     cast = "" if column.kind else "::text[]" if column.array else "::text"
-    return f"target.{_identifier(column.name)}{cast}"
+    return f"target.{identifier(column.name)}{cast}"
 
 
 def _field(column: str) -> str:
-    return f"(source.fields).{_identifier(column)}"
-
-
-def _literal(text: str) -> str:
-    return ("E'" if "\\" in text else "'") + text.replace("\\", "\\\\").replace("'", "''").replace("%", "%%") + "'"
+    return f"(source.fields).{identifier(column)}"

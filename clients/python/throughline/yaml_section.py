@@ -127,6 +127,12 @@ class Section:
             else:
                 self._problem(item, f"{key}[{index}]", "is no text")
 
+    def one_or_more(self, key: str) -> List[str]:
+        """The text at this key, or the texts of a list there. It is empty if the key is absent."""
+        if isinstance(self._nodes.get(key), yaml.SequenceNode):
+            return [text for _, text in self.texts(key)]
+        return [self.text(key, "")] if self.has(key) else []
+
     def refuse_unknown_keys(self, unknown_here: Collection[str] = ()) -> None:
         """Keys that are of no use to a client are known too. The members check their values."""
         below = (path.removeprefix(self._declared) for path in KEYS if path.startswith(self._declared))

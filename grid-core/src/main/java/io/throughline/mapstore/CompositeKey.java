@@ -3,7 +3,7 @@ package io.throughline.mapstore;
 import io.throughline.mapstore.row.KeyParts;
 import java.util.Arrays;
 
-/** Makes the keys of a map on a table whose primary key has several columns (docs/guides/your-tables.md). */
+/** Makes the keys of a map on a table whose key has several columns (docs/guides/your-tables.md). */
 public final class CompositeKey {
 
     private CompositeKey() {}
@@ -11,7 +11,8 @@ public final class CompositeKey {
     /**
      * Returns the one spelling of a key. For example, {@code of(17, "a")} is {@code [17, "a"]}.
      *
-     * @param parts in the order of the primary key. Each is a {@code Short}, {@code Integer}, {@code Long}, {@code String}, {@code UUID}
+     * @param parts in the order of the key's columns. Each is a {@code Short}, {@code Integer}, {@code Long}, {@code Boolean},
+     *     {@code String} (also for an enum's label, and for a char(n) without its padding), {@code UUID}
      *     or {@code LocalDate}, a {@code LocalDateTime} for a timestamp, or an {@code Instant}, {@code OffsetDateTime} or
      *     {@code ZonedDateTime} for a timestamp with time zone.
      * @throws IllegalArgumentException if there are fewer than two parts, or a part is null, has another type, or is finer than a microsecond

@@ -94,7 +94,7 @@ public record GridMapConfig(
                 readFrom,
                 refreshAhead,
                 initialLoad,
-                shape.hasCompositeKey()
+                shape.hasSpeltKey()
                         ? KeyFormat.TEXT
                         : shape.key().kind().keyFormat().orElseThrow(),
                 pattern,

@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param keyFromSequence whether a key column takes its values from a sequence
  * @param columns those that values have, in the table's order
  * @param ownGuardsOnly whether the role that has looked the table up is a user, which reaches the guards of keys through a view
- * @param keyParts the key's columns, in the order of the primary key
+ * @param keyParts the key's columns, in the order of their index
  */
 public record TableShape(
         String name,
@@ -51,10 +51,10 @@ public record TableShape(
         }
 
         public boolean canBeKeyPart() {
-            return keyFormat().isPresent() || this == DATE || this == TIMESTAMP || this == TIMESTAMPTZ;
+            return keyFormat().isPresent() || this == BOOLEAN || this == DATE || this == TIMESTAMP || this == TIMESTAMPTZ;
         }
 
-        /** Returns the format of the keys that a column of this kind has, if it can be a key. */
+        /** Returns the format of the keys that a column of this kind has, unless they are spelt as strings. */
         public Optional<KeyFormat> keyFormat() {
             return Optional.ofNullable(
                     switch (this) {
@@ -95,6 +95,11 @@ public record TableShape(
 
     /** The type under a column's domains, or that of its elements, by its name in {@code pg_type}. */
     public record BaseType(String schema, String name, boolean isEnum) {
+
+        /** Tells whether this is char(n), which fills its values up with spaces. */
+        public boolean isPadded() {
+            return schema.equals("pg_catalog") && name.equals("bpchar");
+        }
 
         public String quotedName() {
             return quoted(schema) + "." + quoted(name);
@@ -143,6 +148,11 @@ public record TableShape(
 
     public boolean hasCompositeKey() {
         return keyParts.size() > 1;
+    }
+
+    /** Tells whether the map's keys are strings that spell the values of several columns, or of one such as a date. */
+    public boolean hasSpeltKey() {
+        return hasCompositeKey() || key.kind().keyFormat().isEmpty();
     }
 
     public List<Column> keyColumns() {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.config;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What throughline.yaml says about a map whose rows are in one of the user's own tables.
  *
  * @param table the table's name as the file has it
- * @param keyColumn null for the primary key
+ * @param keyColumn the names of the key's columns with commas between them, or null for the primary key
  * @param shard the one shard that has the table
  * @param shardStated false if the file leaves the shard out, because it lists only one
  * @param allowInserts whether a put may insert a key although the key column takes its values from a sequence
@@ -47,6 +48,11 @@ public record UserTableConfig(
             Map<String, ColumnRule> columns,
             @Nullable TableShape shape) {
         this(table, keyColumn, shard, shardStated, readOnly, allowInserts, recordType, columns, shape, false);
+    }
+
+    /** Returns nothing for the primary key. */
+    public List<String> keyColumns() {
+        return keyColumn == null ? List.of() : List.of(keyColumn.split(",", -1));
     }
 
     public ColumnRule ruleOf(String column) {

@@ -3,21 +3,16 @@ package io.throughline.mapstore.row;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.KeyPart;
-import io.throughline.mapstore.config.TableShape.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The keys of a table whose primary key has several columns. Each is a string, such as {@code [17, "a"]}.
+ * The keys of a table whose key has several columns. Each is a string, such as {@code [17, "a"]}.
  *
  * <p>A client has chosen the partition by the key's bytes. A second spelling would give one row two owners, so {@link #check} never corrects one.
  */
 public record CompositeKeys(List<KeyPart> parts) implements KeyType {
-
-    private static final Pattern FRACTION = Pattern.compile("\\.(\\d+)");
 
     @Override
     public Key check(Object key) throws InvalidRowException {
@@ -69,43 +64,24 @@ public record CompositeKeys(List<KeyPart> parts) implements KeyType {
             if (!fault.isEmpty()) {
                 throw new IllegalArgumentException("a part " + fault);
             }
-            spellings.add(KeyParts.spelling(parts.get(index).column().kind(), texts.get(index)));
+            spellings.add(KeyParts.spelling(parts.get(index).column(), texts.get(index)));
         }
         return KeyParts.joined(spellings);
     }
 
-    /** PostgreSQL would cut spaces off a longer text and round a finer time, and so write another key's row. */
     void checkFits(Key key) throws InvalidRowException {
         List<String> texts = KeyParts.split(key.text());
         for (int index = 0; index < parts.size(); index++) {
-            Column column = parts.get(index).column();
-            int limit = parts.get(index).limit();
-            String text = texts.get(index);
-            if (column.kind() == Kind.TEXT) {
-                if (limit > 0 && text.codePointCount(0, text.length()) > limit) {
-                    throw exceeds(limit + " characters", column);
-                }
-                continue;
-            }
-            Matcher fraction = FRACTION.matcher(text);
-            if (fraction.find() && fraction.group(1).length() > limit) {
-                throw exceeds(limit + " digits after the second", column);
-            }
+            KeyParts.checkFits(parts.get(index), texts.get(index), "a part of the key");
         }
-    }
-
-    private static InvalidRowException exceeds(String limit, Column column) {
-        return new InvalidRowException(
-                ErrorCode.KEY_INVALID,
-                "a part of the key has more than the " + limit + " of the column " + column.quotedName());
     }
 
     /** Tells whether a text stands for what the key has at this index. */
     boolean hasPart(Key key, int index, String text) {
-        Kind kind = parts.get(index).column().kind();
+        Column column = parts.get(index).column();
         try {
-            return KeyParts.spelling(kind, text)
-                    .equals(KeyParts.spelling(kind, KeyParts.split(key.text()).get(index)));
+            return KeyParts.spelling(column, text)
+                    .equals(KeyParts.spelling(column, KeyParts.split(key.text()).get(index)));
         } catch (IllegalArgumentException noSuchValue) {
             return false;
         }

@@ -1,6 +1,9 @@
 package io.throughline.mapstore.row;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.KeyPart;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -32,6 +35,8 @@ public final class KeyParts {
     private static final Pattern TIME = Pattern.compile(
             "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?(Z|[+-]\\d\\d(?::?\\d\\d(?::\\d\\d)?)?)?)?");
 
+    private static final Pattern FRACTION = Pattern.compile("\\.(\\d+)");
+
     private static final int LAST_YEAR = 9999;
 
     private KeyParts() {}
@@ -42,7 +47,7 @@ public final class KeyParts {
 
     /** Spells a part that an application has given. */
     public static String spelling(@Nullable Object part) {
-        if (part instanceof Short || part instanceof Integer || part instanceof Long) {
+        if (part instanceof Short || part instanceof Integer || part instanceof Long || part instanceof Boolean) {
             return part.toString();
         }
         if (part instanceof String || part instanceof UUID) {
@@ -59,14 +64,21 @@ public final class KeyParts {
             return quoted(text(LocalDateTime.ofInstant(instant, ZoneOffset.UTC)) + "+00:00");
         }
         throw new IllegalArgumentException(
-                "a part of a key is a whole number, a String, a UUID, a date or a time, and not "
+                "a part of a key is a whole number, a Boolean, a String, a UUID, a date or a time, and not "
                         + (part == null ? "null" : "a " + part.getClass().getTypeName()));
     }
 
-    /** Spells the part that a text stands for in a column of this kind. */
-    static String spelling(Kind kind, String text) {
+    /** Spells the part that a text stands for in this column. */
+    static String spelling(Column column, String text) {
+        Kind kind = column.kind();
         return switch (kind) {
-            case TEXT -> quoted(text);
+            case TEXT, OTHER -> quoted(column.type().isPadded() ? withoutPadding(text) : text);
+            case BOOLEAN ->
+                switch (KeyFaults.strip(text).toLowerCase(Locale.ROOT)) {
+                    case "true", "t", "1" -> "true";
+                    case "false", "f", "0" -> "false";
+                    default -> throw isNo(kind, text);
+                };
             case DATE, TIMESTAMP, TIMESTAMPTZ -> timeSpelling(kind, KeyFaults.strip(text));
             default -> {
                 try {
@@ -76,6 +88,31 @@ public final class KeyParts {
                 }
             }
         };
+    }
+
+    /** A char(n) ignores spaces at its end, and no other white space ({@code bpchartruelen} in varchar.c). */
+    private static String withoutPadding(String text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    /** PostgreSQL would cut spaces off a longer text and round a finer time, and so write another key's row. */
+    static void checkFits(KeyPart part, String text, String subject) throws InvalidRowException {
+        Kind kind = part.column().kind();
+        boolean isTime = kind == Kind.TIMESTAMP || kind == Kind.TIMESTAMPTZ;
+        Matcher fraction = FRACTION.matcher(text);
+        boolean exceeds = isTime
+                ? fraction.find() && fraction.group(1).length() > part.limit()
+                : part.limit() > 0 && text.codePointCount(0, text.length()) > part.limit();
+        if (exceeds) {
+            throw new InvalidRowException(
+                    ErrorCode.KEY_INVALID,
+                    subject + " has more than the " + part.limit() + (isTime ? " digits after the second" : " characters")
+                            + " of the column " + part.column().quotedName());
+        }
     }
 
     private static String timeSpelling(Kind kind, String text) {
@@ -180,7 +217,7 @@ public final class KeyParts {
         return comma < 0 ? list.length() : comma;
     }
 
-    private static String unquoted(String part) {
+    static String unquoted(String part) {
         if (part.startsWith("\"")) {
             return jsonString(part);
         }

@@ -24,11 +24,14 @@ public interface KeyType {
         };
     }
 
-    /** A map on a user's table must have been looked up for its key of several columns to be known. */
+    /** A map on a user's table must have been looked up for the spelling of its keys to be known. */
     static KeyType of(GridMapConfig map) {
         UserTableConfig table = map.userTable();
         TableShape shape = table == null ? null : table.shape();
-        return shape != null && shape.hasCompositeKey() ? new CompositeKeys(shape.keyParts()) : of(map.keyFormat());
+        if (shape == null || !shape.hasSpeltKey()) {
+            return of(map.keyFormat());
+        }
+        return shape.hasCompositeKey() ? new CompositeKeys(shape.keyParts()) : new SpeltKeys(shape.keyParts().get(0));
     }
 
     /** As {@link #of(KeyFormat)}, for a table that can also hold a {@link LongKey}. */

@@ -112,6 +112,8 @@ public final class RowDocuments {
     private void checkLength(Key key) throws InvalidRowException {
         if (keys instanceof CompositeKeys several) {
             several.checkFits(key);
+        } else if (keys instanceof SpeltKeys spelt) {
+            KeyParts.checkFits(spelt.part(), key.text(), "the key");
         } else if (shape.longestKey() > 0 && key.text().codePoints().count() > shape.longestKey()) {
             throw new InvalidRowException(
                     ErrorCode.KEY_INVALID,

@@ -12,8 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What PostgreSQL's catalog says about one of the user's tables. Every role may read the catalog. */
-public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
+/**
+ * What PostgreSQL's catalog says about one of the user's tables. Every role may read the catalog.
+ *
+ * @param uniqueIndexes the columns of each index that keeps them unique in all rows and at all times
+ */
+public record UserTableCatalog(Relation relation, List<Attribute> attributes, List<List<String>> uniqueIndexes) {
 
     /** @param kind as {@code pg_class.relkind} */
     public record Relation(
@@ -38,11 +42,9 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
 
     /**
      * @param declared the type as the table declares it
-     * @param length the most characters of a varchar, the digits after the second of a timestamp, or 0
+     * @param length the most characters of a varchar or char(n), the digits after the second of a timestamp, or 0
      * @param computed whether PostgreSQL refuses a value for the column
-     * @param unique whether an index keeps this column alone unique at all times
      * @param primary the column's place in the primary key, counted from 1, or 0
-     * @param laxPrimary whether the primary key is deferrable, or lacks its index on a partition
      * @param canCollide whether the column is part of a unique index or of an exclusion constraint
      */
     record Attribute(
@@ -55,9 +57,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             boolean computed,
             boolean fromSequence,
             boolean deterministic,
-            boolean unique,
             int primary,
-            boolean laxPrimary,
             boolean canCollide,
             BaseType type) {}
 
@@ -88,19 +88,28 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                 WHERE typtype = 'd' OR (typcategory = 'A' AND typstorage <> 'p' AND NOT in_array))
             SELECT DISTINCT ON (attnum) attname, format_type(atttypid, atttypmod),
                 CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END, in_array,
-                CASE WHEN typname = 'varchar' THEN greatest(modifier - 4, 0)
+                CASE WHEN typname IN ('varchar', 'bpchar') THEN greatest(modifier - 4, 0)
                      WHEN typname IN ('timestamp', 'timestamptz') THEN coalesce(nullif(modifier, -1), 6) END,
                 attnotnull, attgenerated <> '' OR attidentity = 'a',
                 attidentity <> '' OR EXISTS (SELECT FROM %s WHERE adrelid = attrelid AND adnum = attnum),
                 coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true),
-                EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
-                    AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum),
                 (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p'),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey)),
-                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e',
-                EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND NOT (indimmediate AND indisvalid))
+                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e'
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
+
+    /**
+     * An expression has no attribute, so its index fails the count. So does an index of several columns with other collations than theirs,
+     * which no lookup would use. ON CONFLICT refuses an index with a deferrable twin. Released versions accept both for one column.
+     */
+    private static final String UNIQUE_INDEXES = """
+            SELECT array_agg(attname::text ORDER BY place) FROM pg_index AS own, generate_series(0, indnkeyatts - 1) AS place, pg_attribute
+            WHERE indrelid = ?::oid AND indisunique AND indisvalid AND indimmediate AND indpred IS NULL
+                AND attrelid = indrelid AND attnum = indkey[place] AND (indnkeyatts = 1 OR (attcollation = indcollation[place]
+                    AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = own.indrelid AND indisunique AND NOT indimmediate
+                        AND indkey::int2[] @> own.indkey::int2[] AND indnkeyatts = own.indnkeyatts)))
+            GROUP BY indexrelid, indnkeyatts HAVING count(*) = indnkeyatts ORDER BY bool_and(attnotnull) DESC, indexrelid""";
 
     /** The role may not exist yet. An identity column needs no right on its sequence, and a serial column does. */
     private static final String GRANTS = """
@@ -161,7 +170,9 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                         row.getBoolean(7),
                         row.getBoolean(8),
                         row.getBoolean(9));
-                return Optional.of(new UserTableCatalog(relation, attributes(connection, relation)));
+                List<List<String>> indexes = Queries.prepared(connection, UNIQUE_INDEXES, relation.oid())
+                        .list(index -> List.of((String[]) index.getArray(1).getArray()));
+                return Optional.of(new UserTableCatalog(relation, attributes(connection, relation), indexes));
             }
         }
     }
@@ -181,11 +192,9 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                     row.getBoolean(7),
                     row.getBoolean(8),
                     row.getBoolean(9),
-                    row.getBoolean(10),
-                    row.getInt(11),
-                    row.getBoolean(16),
-                    row.getBoolean(12),
-                    new BaseType(row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15)));
+                    row.getInt(10),
+                    row.getBoolean(11),
+                    new BaseType(row.getString(12), (asText ? "_" : "") + row.getString(13), row.getBoolean(14)));
         });
     }
 

@@ -26,6 +26,7 @@ final class UserTableFit {
     private final UserTableConfig settings;
     private final Relation relation;
     private final List<Attribute> attributes;
+    private final UserKeyFit keyFit;
     private final List<String> faults = new ArrayList<>();
 
     UserTableFit(GridMapConfig map, UserTableCatalog catalog) {
@@ -33,6 +34,7 @@ final class UserTableFit {
         this.settings = Objects.requireNonNull(map.userTable());
         this.relation = catalog.relation();
         this.attributes = catalog.attributes();
+        this.keyFit = new UserKeyFit(catalog);
     }
 
     /** Returns nothing if there are {@link #faults}. */
@@ -40,7 +42,6 @@ final class UserTableFit {
         checkRelation();
         settings.columns().keySet().stream().sorted().forEach(this::attribute);
         List<Attribute> key = key();
-        key.forEach(part -> checkKey(part, key.size() > 1));
         List<Column> columns = attributes.stream()
                 .filter(attribute -> !settings.ruleOf(attribute.name()).omit())
                 .map(attribute -> column(attribute, key.contains(attribute)))
@@ -121,46 +122,22 @@ final class UserTableFit {
     }
 
     private List<Attribute> key() {
-        if (settings.keyColumn() != null) {
-            return attribute(settings.keyColumn()).stream().toList();
+        List<String> named = settings.keyColumns();
+        List<Attribute> key = named.isEmpty()
+                ? attributes.stream()
+                        .filter(attribute -> attribute.primary() > 0)
+                        .sorted(Comparator.comparing(Attribute::primary))
+                        .toList()
+                : named.stream().flatMap(name -> attribute(name).stream()).toList();
+        if (key.size() >= named.size()) {
+            faults.addAll(keyFit.faults(key, named.isEmpty()));
         }
-        List<Attribute> primary = attributes.stream()
-                .filter(attribute -> attribute.primary() > 0)
-                .sorted(Comparator.comparing(Attribute::primary))
-                .toList();
-        refuseIf(primary.isEmpty(), "has no primary key. Name a unique column with key-column");
-        refuseIf(
-                primary.size() > 1 && primary.get(0).laxPrimary(),
-                "has a deferrable primary key, or one that lacks its index on a partition, so a key can occur twice."
-                        + " Create it again without DEFERRABLE and without ONLY, or name a unique column with key-column");
-        return primary;
+        return key;
     }
 
     /** An identity column is computed too, but an insert can override it. */
     private static boolean isGenerated(Attribute attribute) {
         return attribute.computed() && !attribute.fromSequence();
-    }
-
-    private void checkKey(Attribute key, boolean ofSeveral) {
-        String column = "has the key column '" + key.name() + "'";
-        refuseIf(
-                key.array()
-                        || (ofSeveral
-                                ? !key.kind().canBeKeyPart()
-                                : key.kind().keyFormat().isEmpty()),
-                column + " of type " + key.declared()
-                        + ". A key must be smallint, integer, bigint, uuid, text or varchar"
-                        + (ofSeveral ? ", a date or a timestamp" : "")
-                        + ". With a type such as citext, char(n) or numeric, two keys of the map could be one row. Name another column with key-column");
-        refuseIf(
-                !key.deterministic(),
-                column + " with a nondeterministic collation, so two keys of the map could be one row."
-                        + " Name another column with key-column");
-        refuseIf(
-                !ofSeveral && !key.unique() && !relation.isView(),
-                column + " without a unique index on it alone that is neither partial nor deferrable."
-                        + " Run CREATE UNIQUE INDEX ON " + relation.name() + " (" + TableShape.quoted(key.name())
-                        + "), or name another column with key-column");
     }
 
     private Column column(Attribute attribute, boolean isKey) {

@@ -24,7 +24,7 @@ public final class SessionSettings {
      *       end the session.
      *   <li>With row_security off, a statement that a policy would filter fails instead of missing rows in silence. A GIN index must
      *       not drop rows either.
-     *   <li>A write finds a key of several columns by an OR (SeveralColumns), for which the index needs a bitmap scan.
+     *   <li>A write finds a key of several columns by an OR (SpeltColumns), for which the index needs a bitmap scan.
      *   <li>Backslashes in our SQL and nulls in array parameters must keep their meaning, and the catalog's text is compared with ours.
      *   <li>A row of a user's table must be the same document in every process, so floats are not rounded and bytes are not escaped.
      *       DateStyle keeps its order of day and month.

@@ -36,7 +36,7 @@ public final class ChangeNotes {
         return String.join(", ", keyColumns(map));
     }
 
-    /** Returns SQL for the note of the key of {@code row}. Members give a key of several columns its right spelling. */
+    /** Returns SQL for the note of the key of {@code row}. Members give each key its right spelling. */
     public static String printedKey(GridMapConfig map) {
         List<String> parts = keyColumns(map).stream()
                 .map(column -> "format('%s', row." + column + ")")
@@ -44,9 +44,10 @@ public final class ChangeNotes {
         return parts.size() == 1 ? parts.get(0) : "jsonb_build_array(" + String.join(", ", parts) + ")::text";
     }
 
-    /** Returns the settings that {@link #printedKey} needs, because a key of several columns may have dates. */
+    /** Returns the settings that {@link #printedKey} needs, because a key may have dates. */
     public static String settings(GridMapConfig map) {
-        return keyColumns(map).size() == 1 ? "" : " SET DateStyle = ISO SET TimeZone = 'UTC'";
+        UserTableConfig table = map.userTable();
+        return table == null || !table.knownShape().hasSpeltKey() ? "" : " SET DateStyle = ISO SET TimeZone = 'UTC'";
     }
 
     private static List<String> keyColumns(GridMapConfig map) {

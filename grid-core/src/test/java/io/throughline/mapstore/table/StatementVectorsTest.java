@@ -102,6 +102,8 @@ class StatementVectorsTest {
         describe(withCompositeKey(false), "{}", actual.putObject("keys of several columns and no fields"));
         describe(withGeneratedKey(), "{\"total\": 1}", actual.putObject("generated keys"));
         describe(withGeneratedKey(), "{}", actual.putObject("generated keys and no fields"));
+        describe(withSpeltKey(new TableShape.BaseType("s", "e", true)), "{}", actual.putObject("enum keys"));
+        describe(withSpeltKey(new TableShape.BaseType("pg_catalog", "bpchar", false)), "{}", actual.putObject("bpchar keys"));
 
         assertIsInVectors(actual, "table-statements.json");
     }
@@ -143,6 +145,11 @@ class StatementVectorsTest {
         return onUserTable(
                 new TableShape("\"s\".\"t\"", false, parts.get(0).column(), 0, keyFromSequence, columns, false, parts),
                 KeyFormat.TEXT);
+    }
+
+    private static GridMapConfig withSpeltKey(TableShape.BaseType type) {
+        Column key = new Column("it's 5%", "id", TableShape.Kind.OTHER, false, true, false, false, type);
+        return onUserTable(new TableShape("\"s\".\"5%\"", false, key, 0, false, List.of(key)), KeyFormat.TEXT);
     }
 
     private static GridMapConfig onUserTable(TableShape shape, KeyFormat keyFormat) {

@@ -40,6 +40,12 @@ class UserTablesTest {
                 CREATE TABLE whole (id integer PRIMARY KEY) PARTITION BY RANGE (id);
                 CREATE TABLE part PARTITION OF whole DEFAULT;
                 CREATE TABLE keyless (id integer);
+                CREATE TABLE links (a integer, b integer, c integer, d text, span interval UNIQUE, UNIQUE (a, b) INCLUDE (c),
+                    UNIQUE (a, c) DEFERRABLE);
+                CREATE UNIQUE INDEX ON links (a, c);
+                CREATE UNIQUE INDEX ON links (b, c) WHERE a > 0;
+                CREATE UNIQUE INDEX ON links (c, d, abs(a));
+                CREATE UNIQUE INDEX ON links (a, d COLLATE "POSIX");
                 CREATE TABLE pairs (a integer, b integer, PRIMARY KEY (a, b));
                 CREATE TABLE deferred (a integer, b integer, PRIMARY KEY (a, b) DEFERRABLE);
                 CREATE TABLE unfinished (a integer NOT NULL, b integer NOT NULL) PARTITION BY RANGE (a);
@@ -77,7 +83,18 @@ class UserTablesTest {
             table: shop.good, key-column: plain           | CREATE UNIQUE INDEX ON "shop"."good" ("plain")
             table: shop.good, key-column: partial         | without a unique index
             table: shop.good, key-column: later           | without a unique index
-            table: shop.good, key-column: padded          | of type character(3). A key must be
+            table: shop.links                             | with key-column: [a, b]
+            table: shop.links, key-column: [b, a]         | in another order. Write key-column: [a, b]
+            table: shop.links, key-column: [a, b, c]      | CREATE UNIQUE INDEX ON "shop"."links" ("a", "b", "c")
+            table: shop.links, key-column: [a, c]         | Drop any deferrable one
+            table: shop.links, key-column: [b, c]         | without a unique index
+            table: shop.links, key-column: [c, d]         | without a unique index
+            table: shop.links, key-column: [a, d]         | the columns' collations
+            table: shop.links, key-column: [a, x]         | has no column 'x'
+            table: shop.links, key-column: [a, a]         | has a name twice
+            table: shop.links, key-column: []             | is empty
+            table: shop.links, key-column: span           | no spelling for keys of other types
+            table: shop.priced                            | could be one row. No unique index of the table can serve
             table: shop.good, key-column: amount          | of type numeric. A key must be
             table: shop.good, key-column: list            | of type integer[]. A key must be
             table: shop.good, key-column: blind           | nondeterministic collation
@@ -100,7 +117,7 @@ class UserTablesTest {
             table: shop.readable                          | GRANT INSERT, UPDATE, DELETE ON "shop"."readable" TO throughline;
             table: closed.secrets                         | GRANT USAGE ON SCHEMA closed TO throughline; GRANT SELECT, INSERT
             table: closed.secrets                         | GRANT USAGE ON SEQUENCE closed.secrets_number_seq TO throughline
-            table: shop.good, key-column: 'a,b'           | Leave it out to use a primary key of several columns
+            table: shop.good, key-column: 'a,b'           | or a list such as [user_id, channel]
             table: shop.good, key-format: long            | the key column's type decides it
             table: shop.good, schema: x                   | write the schema there
             table: shop.good, entry-ttl: row              | set entry-ttl: memory
@@ -116,6 +133,9 @@ class UserTablesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             table: SHOP.Good                       | "shop"."good"     | LONG
             table: shop.good, key-column: other    | "shop"."good"     | UUID
+            table: shop.good, key-column: padded   | "shop"."good"     | TEXT
+            table: shop.good, key-column: [id]     | "shop"."good"     | LONG
+            table: shop.links, key-column: [a, b]  | "shop"."links"    | TEXT
             table: shop.pairs                      | "shop"."pairs"    | TEXT
             table: shop.Capitals                   | "shop"."Capitals" | INTEGER
             table: 'shop."Capitals"'               | "shop"."Capitals" | INTEGER

@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.member.init.LoginSnippets;
+import io.throughline.mapstore.row.KeyType;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -89,6 +90,10 @@ record HowToConnect(
                     shape.keyColumns().stream().map(HowToConnect::somePart).toArray());
             return new Key("'" + key + "'", '"' + key.replace("\"", "\\\"") + '"', "'" + key + "'");
         }
+        if (shape.hasSpeltKey()) {
+            String key = KeyType.of(map).parse(somePart(shape.key()).toString()).toString();
+            return new Key(key, '"' + key + '"', '"' + key + '"');
+        }
         return switch (map.keyFormat()) {
             case LONG -> new Key("1", "1L", "1");
             case INTEGER -> new Key("1", "1", "1");
@@ -100,7 +105,8 @@ record HowToConnect(
 
     private static Object somePart(TableShape.Column column) {
         return switch (column.kind()) {
-            case TEXT -> "a";
+            case TEXT, OTHER -> "a";
+            case BOOLEAN -> true;
             case UUID -> SOME_UUID;
             case DATE -> SOME_TIME.toLocalDate();
             case TIMESTAMP -> SOME_TIME.toLocalDateTime();

@@ -344,8 +344,8 @@ final class Keys {
             null,
             Form.of(
                     "[^,\\x00-\\x1f]{1,63}",
-                    "the name of one column. Leave it out to use a primary key of several columns"),
-            "With `table`: the column of the keys. The default is the primary key."));
+                    "the name of one column, or a list such as [user_id, channel]"),
+            "With `table`: the column of the keys, or a list of the columns of a unique index. The default is the primary key."));
     static final Text TABLE_SHARD = MAP.add(new Text(
             "shard",
             null,

@@ -243,6 +243,20 @@ final class Section {
         return new Mapping(node.line(), Map.of());
     }
 
+    /** The text at this key, or the different texts of a list there. */
+    List<String> oneOrMore(Text key) {
+        if (!(node(key) instanceof Sequence)) {
+            return find(key).stream().toList();
+        }
+        List<Item> items = items(new Texts(key.name(), "names", key.meaning()));
+        items.forEach(item -> key.form().objection(item.text()).ifPresent(item::problem));
+        List<String> texts = items.stream().map(Item::text).distinct().toList();
+        if (texts.size() < items.size()) {
+            problem(key, "has a name twice");
+        }
+        return texts;
+    }
+
     /** As {@link #items}, but the key may be absent. */
     List<Item> itemsIfAny(Texts key) {
         return has(key) ? items(key) : List.of();

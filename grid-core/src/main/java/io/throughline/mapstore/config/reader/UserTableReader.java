@@ -45,7 +45,7 @@ record UserTableReader(Section map, List<String> shards) {
         }
         return new UserTableConfig(
                 map.find(Keys.TABLE).orElse(name),
-                map.find(Keys.KEY_COLUMN).orElse(null),
+                map.has(Keys.KEY_COLUMN) ? String.join(",", map.oneOrMore(Keys.KEY_COLUMN)) : null,
                 shard(),
                 map.has(Keys.TABLE_SHARD),
                 map.get(Keys.READ_ONLY),

@@ -20,8 +20,8 @@ record UserLayout(TableShape shape, KeyType keyType) {
     }
 
     KeySql key() {
-        return shape.hasCompositeKey()
-                ? new SeveralColumns(shape.keyColumns())
+        return shape.hasSpeltKey()
+                ? new SpeltColumns(shape.keyColumns().stream().map(column -> new PartSql(shape.name(), column)).toList())
                 : new OneColumn(TargetColumns.column(shape.key()));
     }
 
@@ -45,7 +45,7 @@ record UserLayout(TableShape shape, KeyType keyType) {
 
     /** A column with a unique index may hold nulls. */
     String hasKey() {
-        return TargetColumns.column(shape.key()) + " IS NOT NULL";
+        return shape.keyColumns().stream().map(column -> TargetColumns.column(column) + " IS NOT NULL").collect(Collectors.joining(" AND "));
     }
 
     /** Returns the FROM and WHERE clauses for all entries. */
@@ -76,7 +76,11 @@ record UserLayout(TableShape shape, KeyType keyType) {
      * check the domains of the columns that the text lacks ({@code populate_record} in jsonfuncs.c).
      */
     String fieldsOf(String json) {
-        return "json_populate_record(ROW((NULL::%1$s).*)::%1$s, %2$s::json)".formatted(shape.name(), json);
+        return fieldsOf(shape.name(), json);
+    }
+
+    static String fieldsOf(String table, String json) {
+        return "json_populate_record(ROW((NULL::%1$s).*)::%1$s, %2$s::json)".formatted(table, json);
     }
 
     /** Returns the condition that the row already has what a JSON text would write. */

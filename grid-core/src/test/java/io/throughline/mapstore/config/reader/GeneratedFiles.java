@@ -136,6 +136,8 @@ final class GeneratedFiles {
         of.apply(Keys.SHARDS.each()).putArray("required").add(Keys.HOSTS.name());
         of.apply(Keys.HOSTS).put("maxItems", ShardConfig.MOST_HOSTS).put("uniqueItems", true);
         of.apply(Keys.MAPS.each()).putArray("required").add(Keys.VALUE_FORMAT.name());
+        add(of.apply(Keys.KEY_COLUMN), """
+                {"type": ["string", "array"], "items": {"type": "string"}, "minItems": 1, "uniqueItems": true}""");
         of.apply(Keys.VALUE_FORMAT).withArrayProperty("enum").add("columns");
         Map.of(
                         Keys.HOSTS,

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -62,7 +63,7 @@ class ChangeFeedTest {
             + "  watched: {value-format: text, outside-writes: seen-at-once}\n"
             + "  'carts-*': {key-format: any, value-format: text, schema: carts, " + KEPT + "}\n"
             + Shop.map("preloaded", KEPT, "initial-load: all")
-            + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden", "visits", "stays")
+            + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden", "visits", "stays", "days", "countries", "settings")
                     .map(table -> Shop.map(table, KEPT))
                     .collect(Collectors.joining());
 
@@ -86,6 +87,10 @@ class ChangeFeedTest {
                 CREATE TABLE stays (LIKE visits INCLUDING ALL) PARTITION BY RANGE (instant);
                 CREATE TABLE early_stays PARTITION OF stays FOR VALUES FROM (MINVALUE) TO ('2026-02-04Z');
                 CREATE TABLE late_stays PARTITION OF stays DEFAULT;
+                CREATE TYPE channel AS ENUM ('mail');
+                CREATE TABLE days (id date PRIMARY KEY);
+                CREATE TABLE countries (id char(3) PRIMARY KEY);
+                CREATE TABLE settings (channel channel, urgent boolean, country char(3), PRIMARY KEY (channel, urgent, country));
                 CREATE TABLE preloaded (store integer, item integer, PRIMARY KEY (store, item));
                 INSERT INTO preloaded SELECT n % 7, n / 7 FROM generate_series(0, 69) AS n;
                 GRANT USAGE ON SCHEMA shop TO throughline_owner;
@@ -172,6 +177,19 @@ class ChangeFeedTest {
         IMap<String, HazelcastJsonValue> preloaded = member.getMap("preloaded");
 
         await().until(() -> IntStream.range(0, 70).allMatch(n -> endOf(preloaded, CompositeKey.of(n % 7, n / 7)) > 0));
+    }
+
+    @Test
+    void a_delete_is_seen_although_postgresql_pads_and_abbreviates_its_key() {
+        Map<String, String> keys = Map.of("days", "2026-02-03", "countries", "de", "settings", CompositeKey.of("mail", true, "de"));
+        keys.forEach((map, key) -> member.getMap(map).set(key, Shop.json("{}")));
+        keys.forEach((map, key) -> awaitKept(member.getMap(map), key));
+
+        shop.execute("""
+                DO $$ BEGIN SET DateStyle = 'SQL, DMY';
+                DELETE FROM shop.days; DELETE FROM shop.countries; DELETE FROM shop.settings; RESET DateStyle; END $$""");
+
+        keys.forEach((map, key) -> awaitValue(member.getMap(map), key, null));
     }
 
     /** The trigger prints the key in the writer's session. */

@@ -17,8 +17,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +41,13 @@ class KeyPlansTest {
             CREATE TABLE shop.lines (tenant bigint, line integer, amount integer, PRIMARY KEY (tenant, line))
                 WITH (autovacuum_enabled = off)""";
 
+    private static final String SPELT_TABLES = """
+            CREATE TYPE shop.channel AS ENUM ('mail', 'push');
+            CREATE DOMAIN shop.way AS shop.channel;
+            CREATE TABLE shop.links (channel shop.way, urgent boolean, amount integer, code char(9), PRIMARY KEY (channel, urgent, code))
+                WITH (autovacuum_enabled = off);
+            CREATE TABLE shop.codes (code char(9) PRIMARY KEY, name text, amount integer) WITH (autovacuum_enabled = off)""";
+
     /** Only the pages show a scan that passes over entries of the index. */
     private static final String READ = """
             SELECT sum(pg_stat_get_xact_tuples_returned(oid)), sum(pg_stat_get_xact_blocks_fetched(oid))
@@ -49,13 +59,13 @@ class KeyPlansTest {
     private record Read(long rows, long pages) {}
 
     private final List<HandMadeServer> servers = new ArrayList<>();
-    private List<String> statements = List.of();
+    private final Map<String, List<String>> statementsByTable = new HashMap<>();
 
     /** PostgreSQL 17 has changed how an index is searched, so Debian's older version runs too. */
     @BeforeAll
     void start(GridDatabase database) {
-        Shop.create(database, TABLE);
-        statements = statements(database);
+        Shop.create(database, TABLE + ";" + SPELT_TABLES);
+        List.of("lines", "links", "codes").forEach(table -> statementsByTable.put(table, statements(database, table)));
         servers.add(HandMadeServer.start("fsync = off"));
         if (Files.exists(HandMadeServer.installedPrograms())) {
             servers.add(HandMadeServer.start(HandMadeServer.installedPrograms(), "fsync = off"));
@@ -74,9 +84,25 @@ class KeyPlansTest {
             CREATE INDEX ON shop.lines (line) | INSERT INTO shop.lines VALUES (-1, 1), (-1, 2), (-2, 1); ANALYZE shop.lines
             """)
     void a_batch_of_100_keys_reads_about_100_rows_of_200_000(String index, String statistics) throws SQLException {
+        assertPlansHold("lines", "n / 20000, n % 20000 FROM generate_series(0, 199999) AS n",
+                number -> "[%d, %d]".formatted(number % 10, number * 199), TABLE, index, statistics);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            links | 'push', true, 0, n | ["push", true, "#"]
+            codes | n                  | #
+            """)
+    void so_does_a_batch_with_enums_booleans_or_padded_texts(String table, String row, String key) throws SQLException {
+        assertPlansHold(table, row + " FROM generate_series(0, 9999) AS n",
+                number -> key.replace("#", Integer.toString(number * 99)), SPELT_TABLES);
+    }
+
+    private void assertPlansHold(String table, String rows, IntFunction<String> key, String... setup) throws SQLException {
+        List<String> statements = Objects.requireNonNull(statementsByTable.get(table));
         for (HandMadeServer server : servers) {
-            server.execute(
-                    "postgres", "DROP SCHEMA IF EXISTS shop CASCADE", "CREATE SCHEMA shop", TABLE, index, statistics);
+            server.execute("postgres", "DROP SCHEMA IF EXISTS shop CASCADE", "CREATE SCHEMA shop");
+            server.execute("postgres", setup);
             try (Connection connection = server.connect("postgres");
                     Statement session = connection.createStatement()) {
                 session.execute("SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off");
@@ -86,17 +112,17 @@ class KeyPlansTest {
                 }
                 server.execute(
                         "postgres",
-                        "INSERT INTO shop.lines SELECT n / 20000, n % 20000 FROM generate_series(0, 199999) AS n");
+                        "INSERT INTO shop." + table + " SELECT " + rows);
                 connection.setAutoCommit(false);
-                assertReadLittle(session);
+                assertReadLittle(session, statements, key);
                 connection.rollback();
             }
         }
     }
 
-    private void assertReadLittle(Statement session) throws SQLException {
+    private static void assertReadLittle(Statement session, List<String> statements, IntFunction<String> key) throws SQLException {
         String keys = IntStream.range(0, KEYS)
-                .mapToObj(number -> "'[%d, %d]'".formatted(number % 10, number * 199))
+                .mapToObj(number -> "'" + key.apply(number) + "'")
                 .collect(joining(", "));
         for (int each = 0; each < statements.size(); each++) {
             Read before = read(session);
@@ -110,9 +136,9 @@ class KeyPlansTest {
     }
 
     /** Returns a load, a write and a delete. */
-    private static List<String> statements(GridDatabase database) {
-        GridMapConfig map = UserTables.lookUp(database.config(database.yaml() + Shop.map("lines")))
-                .map("lines")
+    private static List<String> statements(GridDatabase database, String table) {
+        GridMapConfig map = UserTables.lookUp(database.config(database.yaml() + Shop.map(table)))
+                .map(table)
                 .orElseThrow();
         TableShape shape = Objects.requireNonNull(map.userTable()).knownShape();
         UserLayout layout = new UserLayout(shape, KeyType.of(map));

@@ -1,43 +1,32 @@
 package io.throughline.mapstore.table.user;
 
-import io.throughline.mapstore.config.TableShape.Column;
-import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.table.TargetColumns;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A key of several columns, which is sent as the text of a JSON array. No index has that text, so conditions compare its parts. */
-record SeveralColumns(List<Column> columns) implements KeySql {
+/**
+ * A key that is sent as a text: a JSON array for several columns, or the text of one column such as a date. No index has that text, so
+ * conditions compare its parts.
+ */
+record SpeltColumns(List<PartSql> parts) implements KeySql {
 
     @Override
     public String value() {
-        return "(" + order() + ")";
+        return parts.stream().map(PartSql::compared).collect(Collectors.joining(", ", "(", ")"));
     }
 
     @Override
     public String order() {
-        return columns.stream().map(TargetColumns::column).collect(Collectors.joining(", "));
+        return parts.stream().map(part -> TargetColumns.column(part.column())).collect(Collectors.joining(", "));
     }
 
+    /** Unlike a cast to text, JSON prints a date in the same way with any DateStyle. */
     @Override
     public String sent() {
-        return columns.stream()
-                .map(SeveralColumns::printed)
-                .collect(Collectors.joining(", ", "jsonb_build_array(", ")::text"));
-    }
-
-    /** JSON would show a time in the session's zone. The pattern leaves "infinity" as it is. */
-    private static String printed(Column column) {
-        String value = TargetColumns.column(column) + "::" + type(column);
-        return column.kind() == Kind.TIMESTAMPTZ
-                ? "regexp_replace(to_jsonb(" + value + " AT TIME ZONE 'UTC') #>> '{}', '(?<=[0-9])$', '+00:00')"
-                : value;
-    }
-
-    private static String type(Column column) {
-        return column.kind() == Kind.SMALLINT ? "integer" : column.kind().name().toLowerCase(Locale.ROOT);
+        String array = parts.stream().map(PartSql::printed).collect(Collectors.joining(", ", "jsonb_build_array(", ")"));
+        return parts.size() == 1 ? "(" + array + " ->> 0)" : array + "::text";
     }
 
     @Override
@@ -48,14 +37,18 @@ record SeveralColumns(List<Column> columns) implements KeySql {
 
     @Override
     public List<String> columnsOf(String key) {
-        return IntStream.range(0, columns.size())
-                .mapToObj(index -> "(" + key + "::jsonb ->> " + index + ")::" + type(columns.get(index)))
+        return converted(key, PartSql::parsed);
+    }
+
+    private List<String> converted(String key, BiFunction<PartSql, String, String> conversion) {
+        return IntStream.range(0, parts.size())
+                .mapToObj(index -> conversion.apply(parts.get(index), parts.size() == 1 ? key : "(" + key + "::jsonb ->> " + index + ")"))
                 .toList();
     }
 
     @Override
     public String is(String key) {
-        return equal(columnsOf(key));
+        return equal(converted(key, PartSql::sought));
     }
 
     /**
@@ -69,15 +62,15 @@ record SeveralColumns(List<Column> columns) implements KeySql {
     }
 
     private String joinsSource() {
-        List<String> nulls = columns.stream()
-                .map(column -> "(SELECT NULL::" + type(column) + ")")
+        List<String> nulls = parts.stream()
+                .map(part -> "(SELECT " + part.typedNull() + ")")
                 .toList();
         return "(" + is("source.key") + " OR " + equal(nulls) + ")";
     }
 
-    private String equal(List<String> parts) {
-        return IntStream.range(0, columns.size())
-                .mapToObj(index -> TargetColumns.column(columns.get(index)) + " = " + parts.get(index))
+    private String equal(List<String> values) {
+        return IntStream.range(0, parts.size())
+                .mapToObj(index -> parts.get(index).compared() + " = " + values.get(index))
                 .collect(Collectors.joining(" AND "));
     }
 
