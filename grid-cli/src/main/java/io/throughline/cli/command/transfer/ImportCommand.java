@@ -182,11 +182,17 @@ public @Command(
     @Option(
             names = "--escapes",
             negatable = true,
-            description = "Read CSV as the text format of PostgreSQL's COPY. There, \\n is a line break, \\t is a"
-                    + " tab, \\N is NULL, and quotes have no special meaning. With --no-escapes, a backslash is an"
-                    + " ordinary character. That is also the default, except that a possible escape in a"
-                    + " tab-separated file is refused.")
+            description = "Read the backslash escapes of MySQL, and of the text format of PostgreSQL's COPY. There, \\n is a"
+                    + " line break, \\t is a tab, and \\N is NULL. With --no-escapes, a backslash is an ordinary"
+                    + " character. That is also the default, except that a possible escape is warned of or refused.")
     private @Nullable Boolean escapes;
+
+    @Option(
+            names = "--quotes",
+            negatable = true,
+            description = "Whether quotes enclose CSV fields. Unless you say otherwise, they are text only in sqlcmd's"
+                    + " output, and with --escapes if the header has none.")
+    private @Nullable Boolean quotes;
 
     @Option(
             names = "--null",
@@ -277,6 +283,7 @@ public @Command(
         boolean ofJson = decoder.fileValues().isJson();
         List<String> keyFields = wanted == FileFormat.NDJSON ? keyFields(target, ofJson) : List.of();
         CsvOptions csv = csv(running.config(), target, wanted != FileFormat.NDJSON && ofJson, !keyFields.isEmpty())
+                .withQuotes(quotes)
                 .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
         warnOfIdleOptions(screen, wanted, table, csv, !keyFields.isEmpty());
         HazelcastInstance client = running.connect();
@@ -336,7 +343,7 @@ public @Command(
     private void warnOfIdleOptions(Screen screen, FileFormat wanted, Table table, CsvOptions csv, boolean ofDocuments) {
         Map<String, String> idle = new LinkedHashMap<>();
         if (wanted == FileFormat.NDJSON) {
-            List.of("--separator", "--escapes", "--null", "--skip-null", "--value-column")
+            List.of("--separator", "--escapes", "--quotes", "--null", "--skip-null", "--value-column")
                     .forEach(option -> idle.put(option, "the file is read as NDJSON, and not as CSV"));
         }
         if (ofDocuments) {
@@ -357,7 +364,9 @@ public @Command(
         }
         idle.forEach((option, why) -> {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                String given = option.equals("--escapes") && Boolean.FALSE.equals(escapes) ? "--no-escapes" : option;
+                boolean negated = (option.equals("--escapes") && Boolean.FALSE.equals(escapes))
+                        || (option.equals("--quotes") && Boolean.FALSE.equals(quotes));
+                String given = negated ? "--no-" + option.substring(2) : option;
                 screen.sayRaw(given + " has no effect, because " + why);
             }
         });

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvColumns {
 
     private static final Pattern MAY_BE_MARKER = Pattern.compile("[^\\d'\"\\p{Cntrl}]{1,12}|0000-00-00( 00:00:00)?");
+    private static final Pattern ROW_NUMBER = Pattern.compile("\\d++");
     private static final Set<Kind> WITH_NAN = Set.of(Kind.REAL, Kind.DOUBLE, Kind.NUMERIC);
 
     private final ColumnOptions options;
@@ -41,6 +42,9 @@ final class CsvColumns {
     /** By their places in the header. */
     private final Map<Integer, Column> written = new LinkedHashMap<>();
 
+    /** The same for the columns that make the key. */
+    private final Map<Integer, Column> ofKey = new LinkedHashMap<>();
+
     /** What --ignore-column names, and the header lacks. */
     private final List<String> absent;
 
@@ -51,6 +55,8 @@ final class CsvColumns {
     private final Set<String> saidMarkers = new HashSet<>();
     private boolean saidColumns;
     private boolean saidJsonNull;
+    private boolean saidRowNumbers;
+    private boolean saidExponent;
 
     /**
      * @param keys the places of the key's columns
@@ -67,6 +73,12 @@ final class CsvColumns {
         this.keyParts = keys.size() > 1 ? new CsvKeyParts(keys, options, cells) : null;
         for (int place = 0; place < names.size(); place++) {
             add(place, names.get(place).text(), keys.contains(place));
+        }
+        TableShape table = options.table();
+        for (int part = 0; part < keys.size(); part++) {
+            int place = keys.get(part);
+            boolean typed = table != null && table.keyColumns().size() == keys.size();
+            ofKey.put(place, typed ? Objects.requireNonNull(table).keyColumns().get(part) : field(names.get(place).text()));
         }
         this.keyPlaces = keys;
         this.valuePlaces =
@@ -95,11 +107,15 @@ final class CsvColumns {
         String stripped = Spaces.strip(name);
         Optional<String> whyIgnored = whyIgnored(name);
         if (stripped.isEmpty()) {
-            unnamed.add(place);
+            if (whyIgnored.isPresent()) {
+                leftOut.add("column " + (place + 1) + " (" + whyIgnored.get() + ")");
+            } else if (!isKey) {
+                unnamed.add(place);
+            }
         } else if (whyIgnored.isPresent()) {
             leftOut.add(Excerpt.of(stripped) + " (" + whyIgnored.get() + ")");
         } else if (table == null) {
-            written.put(place, new Column(stripped, stripped, kindOf(name), false, false, true));
+            written.put(place, field(name));
         } else {
             Optional<Column> found = find(table, name);
             boolean ofTheKey = found.filter(table.keyColumns()::contains).isPresent();
@@ -128,6 +144,12 @@ final class CsvColumns {
                 .filter(ignored -> ignored.getKey().equals(name) || (!exact && isSame(ignored.getKey(), name)))
                 .map(Map.Entry::getValue)
                 .findFirst();
+    }
+
+    /** Returns a column that no table describes. */
+    private Column field(String name) {
+        String stripped = Spaces.strip(name);
+        return new Column(stripped, stripped, kindOf(name), false, false, true);
     }
 
     private Kind kindOf(String name) {
@@ -203,7 +225,7 @@ final class CsvColumns {
     }
 
     private Column column(int place) {
-        return Objects.requireNonNull(written.get(place));
+        return Objects.requireNonNull(written.containsKey(place) ? written.get(place) : ofKey.get(place));
     }
 
     private SqlType type(Column column) {
@@ -239,18 +261,41 @@ final class CsvColumns {
     String document(List<CsvField> row, boolean escapes, Consumer<String> say) {
         sayColumns(say);
         refuseExport(row);
-        for (int place : unnamed) {
-            if (!Spaces.strip(row.get(place).text()).isEmpty()) {
-                throw new IllegalArgumentException("column " + (place + 1) + " has '"
-                        + Excerpt.of(row.get(place).text()) + "', but no name; name it in the header");
-            }
-        }
+        unnamed.forEach(place -> leaveOutUnnamed(place, row.get(place).text(), say));
         StringJoiner document = new StringJoiner(",", "{", "}");
         written.forEach((place, column) -> {
             document.add(JsonText.quoted(column.field()) + ":" + json(column, row.get(place), escapes));
             sayJsonNull(column, row.get(place), say);
+            sayExponent(column, row.get(place), say);
         });
+        if (keyParts != null) {
+            ofKey.forEach((place, column) -> sayExponent(column, row.get(place), say));
+        }
         return document.toString();
+    }
+
+    /** R and pandas number the rows in a first column without a name. Anything else in such a column may be wanted. */
+    private void leaveOutUnnamed(int place, String cell, Consumer<String> say) {
+        String text = Spaces.strip(cell);
+        if (text.isEmpty()) {
+            return;
+        }
+        if (place > 0 || !ROW_NUMBER.matcher(RoundNumbers.digits(text).orElse(text)).matches()) {
+            throw new IllegalArgumentException("column " + (place + 1) + " has '" + Excerpt.of(cell)
+                    + "', but no name; name it in the header, or leave it out with --ignore-column ''");
+        }
+        if (!saidRowNumbers) {
+            say.accept("The first column has no name, and is left out as the row numbers that R and pandas write."
+                    + " To import it, name it in the header");
+            saidRowNumbers = true;
+        }
+    }
+
+    private void sayExponent(Column column, CsvField cell, Consumer<String> say) {
+        if (!saidExponent && column.kind() == Kind.TEXT && RoundNumbers.digits(cell.text()).isPresent()) {
+            say.accept("In the column '" + Excerpt.of(column.name()) + "', " + RoundNumbers.keptAsText(cell.text()));
+            saidExponent = true;
+        }
     }
 
     private String json(Column column, CsvField cell, boolean escapes) {

@@ -3,6 +3,7 @@ package io.throughline.cli.transfer.csv;
 import io.throughline.cli.transfer.Spaces;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * One record of CSV cut into its fields.
@@ -16,12 +17,11 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
     static final String NEVER_CLOSED = "has a quote that is never closed";
 
     /** Four times the columns of a spreadsheet. Without a limit, a long line of separators would fill the heap. */
-    private static final int MOST_FIELDS = 1 << 16;
+    static final int MOST_FIELDS = 1 << 16;
 
-    private static final String TOO_MANY_FIELDS = "has more than " + MOST_FIELDS + " fields";
+    static final String TOO_MANY_FIELDS = "has more than " + MOST_FIELDS + " fields";
 
-    private static final String ESCAPES = "\\bfnrtv";
-    private static final String ESCAPED = "\\\b\f\n\r\t\u000B";
+    private static final Pattern ESCAPE_OF_COPY = Pattern.compile("\\\\[\\\\bfnrtv]|^\\\\N$");
 
     boolean complete() {
         return problem.isEmpty();
@@ -32,39 +32,18 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
         return complete() && fields.stream().allMatch(CsvField::isBlank);
     }
 
-    /** As PostgreSQL's COPY writes text: no quotes, escapes with a backslash, and {@code \\N} for NULL. */
-    static CsvFields escaped(CharSequence text, char separator) {
+    /** Cuts at every separator, and takes quotes as they stand. */
+    static CsvFields withoutQuotes(CharSequence text, char separator) {
         List<CsvField> fields = new ArrayList<>();
-        StringBuilder value = new StringBuilder();
-        boolean isNull = text.isEmpty(); // a line that was left empty, not one of COPY's
-        for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
+        int at = 0;
+        while (at <= text.length()) {
             if (fields.size() == MOST_FIELDS) {
                 return new CsvFields(fields, false, TOO_MANY_FIELDS);
-            } else if (c == separator) {
-                fields.add(new CsvField(value.toString(), !isNull));
-                value.setLength(0);
-                isNull = false;
-            } else if (c != '\\') {
-                value.append(c);
-            } else {
-                at++;
-                char escape = at < text.length() ? text.charAt(at) : ' ';
-                int known = ESCAPES.indexOf(escape);
-                if (escape == 'N' && value.isEmpty() && (at + 1 == text.length() || text.charAt(at + 1) == separator)) {
-                    isNull = true;
-                } else if (known >= 0 || escape == separator) {
-                    value.append(known >= 0 ? ESCAPED.charAt(known) : escape);
-                } else {
-                    return new CsvFields(
-                            fields,
-                            false,
-                            "has a backslash that begins no escape of PostgreSQL's COPY; --no-escapes takes backslashes as"
-                                    + " they stand");
-                }
             }
+            StringBuilder value = new StringBuilder();
+            at = plain(text, at, separator, value) + 1;
+            fields.add(new CsvField(value.toString(), false));
         }
-        fields.add(new CsvField(value.toString(), !isNull));
         return new CsvFields(fields, false, "");
     }
 
@@ -72,7 +51,7 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
     static boolean mayBeEscaped(String text) {
         return text.indexOf('\\') >= 0
                 && text.chars().noneMatch(c -> c == '"' || c == '\t' || c == '\n' || c == '\r')
-                && escaped(text, '\t').complete();
+                && ESCAPE_OF_COPY.matcher(text).replaceAll("").indexOf('\\') < 0;
     }
 
     /** Reads on after a problem, to find out whether the record continues on the next line. */
@@ -99,7 +78,8 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
                 at = plain(text, at, separator, value);
                 if (value.indexOf("\"") >= 0) {
                     flaw =
-                            "has a quote inside a field that is not quoted; quote the field, and double the quote inside";
+                            "has a quote inside a field that is not quoted; quote the field, and double the quote inside,"
+                                    + " or pass --no-quotes if quotes enclose no field of this file";
                 }
             }
             problem = problem.isEmpty() ? flaw : problem;

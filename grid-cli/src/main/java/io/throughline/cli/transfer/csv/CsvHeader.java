@@ -25,18 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param key from 0; the place of the first part if several columns make the key
  * @param value from 0; -1 if the columns together make the value
  * @param expiry from 0; -1 if the file has no column of expiry times
- * @param escapes as in {@link CsvOptions}
  * @param origin which export writes this header, if any does
  * @param columns null if the file has a value column
  */
 public record CsvHeader(
-        char separator,
+        CsvDialect dialect,
         List<CsvField> names,
         int key,
         int value,
         int expiry,
         CsvPadding padding,
-        @Nullable Boolean escapes,
         Origin origin,
         @Nullable CsvColumns columns) {
 
@@ -67,15 +65,20 @@ public record CsvHeader(
         List<Character> separators = options.separator() == null ? SEPARATORS : List.of(options.separator());
         List<Line> above = new ArrayList<>();
         for (Line line = next(lines); line != null && above.size() < LOOKED_AT; line = next(lines)) {
-            Line whole = Boolean.TRUE.equals(options.escapes()) ? line : whole(line, lines, separators);
-            Optional<CsvHeader> header = separators.stream()
-                    .flatMap(separator -> of(whole, separator, options).stream())
+            boolean oneLine = Boolean.TRUE.equals(options.escapes()) || Boolean.FALSE.equals(options.quotes());
+            Line whole = oneLine ? line : whole(line, lines, separators);
+            Line below = lines.peek();
+            List<CsvDialect> dialects = separators.stream()
+                    .map(separator -> CsvDialect.of(whole, below, separator, options))
+                    .toList();
+            Optional<CsvHeader> header = dialects.stream()
+                    .flatMap(dialect -> of(whole, dialect, options).stream())
                     .findFirst()
-                    .or(() -> separators.stream()
-                            .flatMap(separator -> ofColumns(whole, separator, options).stream())
+                    .or(() -> dialects.stream()
+                            .flatMap(dialect -> ofColumns(whole, dialect, options).stream())
                             .findFirst());
             if (header.isPresent()) {
-                above.forEach(title -> refuseEntry(title, whole, header.get().separator()));
+                above.forEach(title -> refuseEntry(title, whole, header.get().dialect().separator()));
                 return header.get().padded(lines);
             }
             above.add(whole);
@@ -137,16 +140,12 @@ public record CsvHeader(
     }
 
     CsvFields split(CharSequence text) {
-        return split(text, separator, escapes);
-    }
-
-    private static CsvFields split(CharSequence text, char separator, @Nullable Boolean escapes) {
-        return Boolean.TRUE.equals(escapes) ? CsvFields.escaped(text, separator) : CsvFields.split(text, separator);
+        return dialect.split(text);
     }
 
     /** Between tabs, spreadsheets let a backslash stand for itself, and PostgreSQL's COPY doesn't. It quotes no name. */
     boolean mayHaveEscapes() {
-        return escapes == null && separator == '\t' && names.stream().noneMatch(CsvField::quoted);
+        return dialect.escapes() == null && dialect.sqlcmd() == null && dialect.separator() == '\t' && names.stream().noneMatch(CsvField::quoted);
     }
 
     private CsvHeader padded(LineReader lines) throws IOException {
@@ -160,7 +159,7 @@ public record CsvHeader(
         }
         List<CsvField> first = row == null ? List.of() : split(row.text()).fields();
         return new CsvHeader(
-                separator, names, key, value, expiry, CsvPadding.of(names, first), escapes, origin, columns);
+                dialect, names, key, value, expiry, CsvPadding.of(names, first), origin, columns);
     }
 
     private static @Nullable Line next(LineReader lines) throws IOException {
@@ -206,11 +205,11 @@ public record CsvHeader(
                         CsvFields.split(line.text(), separator).problem().equals(CsvFields.NEVER_CLOSED));
     }
 
-    private static Optional<CsvHeader> of(Line line, char separator, CsvOptions options) {
-        List<CsvField> names = split(line.text(), separator, options.escapes()).fields();
+    private static Optional<CsvHeader> of(Line line, CsvDialect dialect, CsvOptions options) {
+        List<CsvField> names = dialect.split(line.text()).fields();
         boolean asExported =
                 line.end() == CsvWriter.HEADER.length() && (line.text() + line.terminator()).equals(CsvWriter.HEADER);
-        Origin origin = asExported ? Origin.EXPORT : Origin.OTHER;
+        Origin origin = asExported && dialect.sqlcmd() == null ? Origin.EXPORT : Origin.OTHER;
         int key = column(line, names, options.keyColumn());
         int value = column(line, names, options.valueColumn());
         if (key < 0 && value < 0) {
@@ -223,7 +222,7 @@ public record CsvHeader(
         }
         int expiry = expiryColumn(line, names, options.expiryColumn());
         CsvHeader header =
-                new CsvHeader(separator, names, key, value, expiry, CsvPadding.NONE, options.escapes(), origin, null);
+                new CsvHeader(dialect, names, key, value, expiry, CsvPadding.NONE, origin, null);
         if (header.isBetterReadAsColumns(line, options.columns())) {
             return Optional.empty();
         }
@@ -255,16 +254,16 @@ public record CsvHeader(
     }
 
     /** Reads the header of a file that has one column for each field. */
-    private static Optional<CsvHeader> ofColumns(Line line, char separator, CsvOptions options) {
+    private static Optional<CsvHeader> ofColumns(Line line, CsvDialect dialect, CsvOptions options) {
         ColumnOptions wanted = options.columns();
         if (wanted == null) {
             return Optional.empty();
         }
-        CsvFields fields = split(line.text(), separator, options.escapes());
+        CsvFields fields = dialect.split(line.text());
         List<CsvField> names = fields.fields();
         List<Integer> keys = keyColumns(line, names, wanted);
         TableShape table = wanted.table();
-        boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count() < 2
+        boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count() < (wanted.keyNames().contains("") ? 1 : 2)
                 && (table == null || table.columns().size() > 1);
         if (keys.contains(-1) || mayBeTitle || !fields.complete()) {
             return Optional.empty();
@@ -277,15 +276,14 @@ public record CsvHeader(
         }
         try {
             CsvColumns columns =
-                    new CsvColumns(names, keys, wanted, separator == ',' || Boolean.TRUE.equals(options.escapes()));
+                    new CsvColumns(names, keys, wanted, dialect.separator() == ',' || dialect.isEscaped());
             return Optional.of(new CsvHeader(
-                    separator,
+                    dialect,
                     names,
                     keys.get(0),
                     -1,
                     expiry,
                     CsvPadding.NONE,
-                    options.escapes(),
                     Origin.OTHER,
                     columns));
         } catch (IllegalArgumentException e) {

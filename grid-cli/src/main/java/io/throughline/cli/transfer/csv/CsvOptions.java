@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  * How a CSV file is to be read.
  *
  * @param separator of the fields; null where the header tells it
- * @param escapes whether a backslash begins an escape and quotes stand for themselves, as PostgreSQL's COPY writes text; null
- *     where nobody said it
+ * @param escapes whether a backslash begins an escape, as MySQL and PostgreSQL's COPY write them; null where nobody said it
  * @param skipNull whether entries without a value, not even {@code ""}, are left out
  * @param expiryColumn null if no column is read as expiry times
  * @param columns null if the file must have a value column
  * @param nulls null until the user or a survey of the file has told them
+ * @param quotes whether quotes enclose fields; null where nobody said it
  */
 public record CsvOptions(
         String keyColumn,
@@ -22,7 +22,8 @@ public record CsvOptions(
         boolean skipNull,
         @Nullable ExpiryColumn expiryColumn,
         @Nullable ColumnOptions columns,
-        @Nullable NullMarkers nulls) {
+        @Nullable NullMarkers nulls,
+        @Nullable Boolean quotes) {
 
     public CsvOptions(
             String keyColumn,
@@ -32,7 +33,7 @@ public record CsvOptions(
             boolean skipNull,
             @Nullable ExpiryColumn expiryColumn,
             @Nullable ColumnOptions columns) {
-        this(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, null);
+        this(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, null, null);
     }
 
     public CsvOptions(
@@ -46,7 +47,11 @@ public record CsvOptions(
     }
 
     public CsvOptions with(@Nullable NullMarkers markers) {
-        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, markers);
+        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, markers, quotes);
+    }
+
+    public CsvOptions withQuotes(@Nullable Boolean enclose) {
+        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, nulls, enclose);
     }
 
     /** @param required whether a file without the column is refused */

@@ -20,21 +20,32 @@ import org.jspecify.annotations.Nullable;
 public final class CsvReader implements EntryReader {
 
     private static final String MAY_BE_ESCAPED =
-            "has a backslash, which may stand for itself or begin an escape: give --escapes if PostgreSQL's COPY"
+            "has a backslash, which may stand for itself or begin an escape: give --escapes if MySQL or PostgreSQL's COPY"
                     + " wrote the file as text (\\n is a line break then, \\N is NULL), else --no-escapes";
+
+    private static final String MAY_BE_ENCLOSED = "has quotes that may enclose a field or belong to its text. Pass --quotes"
+            + " if they enclose it, as with MySQL's ENCLOSED BY, or --no-quotes if they are text";
 
     private final LineReader lines;
     private final CsvHeader header;
     private final boolean skipNull;
     private final Consumer<String> say;
     private final BitSet saidLeftOut = new BitSet();
+    private final BitSet withBareText = new BitSet();
     private final boolean escapes;
+    private final CsvDialect dialect;
+    private final EscapedLines escapedLines;
+    private final EscapeSurvey backslashes;
 
     /** Is null unless the markers are decided row by row. */
     private final @Nullable NullSurvey survey;
 
     private NullMarkers nulls;
     private boolean surveysOnly;
+    private boolean rowMayBeEscaped;
+    private boolean saidBackslash;
+    private boolean saidDashes;
+    private boolean saidKeyMarker;
     private boolean saidMarker;
     private boolean saidNull;
     private boolean saidQuotes;
@@ -49,9 +60,13 @@ public final class CsvReader implements EntryReader {
     public CsvReader(
             LineReader lines, CsvHeader header, boolean skipNull, @Nullable NullMarkers nulls, Consumer<String> say) {
         CsvColumns columns = header.columns();
-        this.escapes = Boolean.TRUE.equals(header.escapes());
-        this.survey = nulls == null && columns != null ? new NullSurvey(columns, escapes, say) : null;
-        this.nulls = nulls == null ? NullMarkers.EMPTY_CELL : nulls;
+        this.dialect = header.dialect();
+        this.escapes = dialect.isEscaped();
+        NullMarkers known = nulls == null && dialect.sqlcmd() != null ? SqlcmdLayout.NULLS : nulls;
+        this.survey = known == null && columns != null ? new NullSurvey(columns, escapes, say) : null;
+        this.nulls = known == null ? NullMarkers.EMPTY_CELL : known;
+        this.escapedLines = new EscapedLines(lines, dialect, header.names().size(), this::sayUnlessSurveying);
+        this.backslashes = new EscapeSurvey(dialect.separator());
         this.lines = lines;
         this.header = header;
         this.skipNull = skipNull;
@@ -61,13 +76,15 @@ public final class CsvReader implements EntryReader {
     /**
      * Reads all rows below the header, and returns how they write NULL.
      *
-     * @throws IllegalArgumentException if they leave that open
+     * @param named the markers that the user has named, if any
+     * @throws IllegalArgumentException if they leave that open, or seem to have escapes that no option has settled
      */
-    public static NullMarkers survey(LineReader lines, CsvHeader header, Consumer<String> say) throws IOException {
-        CsvReader reader = new CsvReader(lines, header, false, say);
+    public static NullMarkers survey(LineReader lines, CsvHeader header, @Nullable NullMarkers named, Consumer<String> say)
+            throws IOException {
+        CsvReader reader = new CsvReader(lines, header, false, named, say);
         NullSurvey survey = reader.survey;
-        if (survey == null) {
-            return NullMarkers.EMPTY_CELL;
+        if (header.columns() == null || (survey == null && !reader.looksForEscapes())) {
+            return reader.nulls;
         }
         reader.surveysOnly = true;
         // The import itself reports the bad lines. Behind wrong quotes, nobody can tell which column a cell is in.
@@ -75,13 +92,20 @@ public final class CsvReader implements EntryReader {
         while (bad instanceof Parsed.Malformed malformed && malformed.skippable()) {
             bad = reader.read();
         }
-        return survey.decide();
+        reader.backslashes.refuseLikely();
+        return survey == null ? reader.nulls : survey.decide();
     }
 
     @Override
     public @Nullable Parsed read() throws IOException {
         for (Line first = lines.read(); first != null; first = lines.read()) {
             Parsed parsed = record(first);
+            if (parsed instanceof Parsed.Entry && !saidBackslash) {
+                backslashes.warning().ifPresent(warning -> {
+                    say.accept(warning);
+                    saidBackslash = true;
+                });
+            }
             if (parsed != null) {
                 return parsed;
             }
@@ -91,14 +115,58 @@ public final class CsvReader implements EntryReader {
 
     /** Null if it holds no entry. */
     private @Nullable Parsed record(Line first) throws IOException {
-        if (first.hidesOpenQuote() && !Boolean.TRUE.equals(header.escapes())) {
+        SqlcmdLayout sqlcmd = dialect.sqlcmd();
+        if (sqlcmd != null && sqlcmd.isDecoration(first.text())) {
+            sayDashes(first);
+            return null;
+        }
+        if (dialect.quotes() == CsvDialect.Quotes.UNKNOWN && mayBeEnclosed(first)) {
+            return new Parsed.Ambiguous(first.number(), first.end(), first.number() + 1, MAY_BE_ENCLOSED);
+        }
+        if (escapes) {
+            return escaped(first);
+        }
+        if (first.hidesOpenQuote() && dialect.isEnclosed()) {
             return withoutEnd(first, first, "has a quote that is not closed, and is " + first.flaw());
         }
         CsvFields fields = header.split(first.text());
         if (fields.quoteIsOpen()) {
             return overSeveralLines(first);
         }
+        lookForEscapes(first, first.text(), fields);
         return first.flaw().isEmpty() ? entry(first, first, fields) : malformed(first, first, first.flaw());
+    }
+
+    private @Nullable Parsed escaped(Line first) throws IOException {
+        EscapedLines.Row row = escapedLines.read(first);
+        if (!row.endIsCertain()) {
+            return withoutEnd(first, row.last(), row.fields().problem() + extent(first, row.last()));
+        }
+        if (dialect.quotes() == CsvDialect.Quotes.PROBABLY_TEXT) {
+            sayKeptQuotes(first, row.fields().fields());
+        }
+        return entry(first, row.last(), row.fields());
+    }
+
+    private boolean mayBeEnclosed(Line line) {
+        if (escapes) {
+            return EscapedRow.mayBeEnclosed(line.text(), dialect.separator());
+        }
+        CsvFields asCsv = CsvFields.split(line.text(), dialect.separator());
+        return asCsv.complete() && asCsv.fields().stream().anyMatch(CsvField::quoted);
+    }
+
+    private boolean looksForEscapes() {
+        return dialect.escapes() == null && dialect.sqlcmd() == null && header.origin() != CsvHeader.Origin.SPREADSHEET_EXPORT;
+    }
+
+    private void lookForEscapes(Line first, CharSequence text, CsvFields fields) {
+        // A row that is refused for its backslashes needs no warning as well.
+        boolean refused = !surveysOnly
+                && header.mayHaveEscapes()
+                && (header.columns() != null || header.names().size() == 2)
+                && (!fields.complete() || fields.fields().stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped));
+        rowMayBeEscaped = looksForEscapes() && !refused && backslashes.add(first.number(), text.toString(), fields);
     }
 
     /**
@@ -117,11 +185,12 @@ public final class CsvReader implements EntryReader {
                 break;
             }
             if (first.text().length() + more.end() - first.end() > lines.longestBytes()) {
+                lookForEscapes(first, first.text(), header.split(first.text()));
                 return withoutEnd(
                         first,
                         more,
                         "has a quote that is not closed within the limit of " + lines.longestBytes()
-                                + " bytes (up to line " + more.number() + ")");
+                                + " bytes (up to line " + more.number() + ")" + hint());
             }
             if (flaw.isEmpty() && !more.flaw().isEmpty()) {
                 flaw = "line " + more.number() + " is " + more.flaw();
@@ -132,15 +201,16 @@ public final class CsvReader implements EntryReader {
             last = more;
         }
         CsvFields fields = header.split(text);
+        lookForEscapes(first, text, fields);
         if (!fields.complete() && severalLines) {
-            return withoutEnd(first, last, fields.problem() + extent(first, last) + escapesHint());
+            return withoutEnd(first, last, fields.problem() + extent(first, last) + hint());
         }
         return flaw.isEmpty() ? entry(first, last, fields) : malformed(first, last, flaw);
     }
 
     private @Nullable Parsed entry(Line first, Line last, CsvFields record) {
         if (!record.complete()) {
-            return malformed(first, last, record.problem() + extent(first, last) + escapesHint());
+            return malformed(first, last, record.problem() + extent(first, last) + hint());
         }
         boolean exported = header.mayBeExported(record.fields());
         if (record.areBlank() && !exported) {
@@ -151,7 +221,7 @@ public final class CsvReader implements EntryReader {
             return malformed(
                     first,
                     last,
-                    count + " fields, but the header has " + header.names().size() + extent(first, last));
+                    count + " fields, but the header has " + header.names().size() + extent(first, last) + hint());
         }
         if (header.isRepeatedBy(record.fields()) && exported) {
             say.accept("line " + first.number() + ": read as the key 'key' with the value 'value', as the first release"
@@ -183,9 +253,13 @@ public final class CsvReader implements EntryReader {
         if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
             return malformed(first, last, MAY_BE_ESCAPED);
         }
+        if (escapes && key.equals(CsvField.NULL)) {
+            return malformed(first, last, "the key is NULL; every row needs one");
+        }
         if (nulls.named() && !key.isBlank() && nulls.match(key, escapes)) {
             return nullKey(first, last, key);
         }
+        sayKeyMarker(first, key);
         if (nulls.match(new CsvField(valueText, value.quoted()), escapes)) {
             if (skipNull) {
                 return null;
@@ -230,10 +304,13 @@ public final class CsvReader implements EntryReader {
         }
         if (survey != null) {
             survey.add(first.number(), cells);
-            if (surveysOnly) {
-                return null;
-            }
+        }
+        if (surveysOnly) {
+            return null;
+        }
+        if (survey != null) {
             try {
+                backslashes.refuseLikely();
                 nulls = survey.decide();
             } catch (IllegalArgumentException e) {
                 return new Parsed.Ambiguous(
@@ -291,12 +368,55 @@ public final class CsvReader implements EntryReader {
         }
     }
 
+    private void sayKeyMarker(Line line, CsvField key) {
+        if (saidKeyMarker || escapes || nulls.named() || header.origin() != CsvHeader.Origin.OTHER || header.expiry() >= 0) {
+            return;
+        }
+        String spelling = NullMarkers.spelling(key, escapes);
+        if (NullMarkers.isCommon(spelling)) {
+            say.accept("line " + line.number() + ": the key " + spelling + " is read as text. If it means NULL, "
+                    + NullMarkers.option(spelling) + " refuses such rows");
+            saidKeyMarker = true;
+        }
+    }
+
     private static String extent(Line first, Line last) {
         return first.number() == last.number() ? "" : " (up to line " + last.number() + ")";
     }
 
-    private String escapesHint() {
-        return header.mayHaveEscapes() ? "; --escapes if PostgreSQL's COPY wrote the file as text" : "";
+    /** Returns what may explain a row that cannot be cut into the header's columns. */
+    private String hint() {
+        if (dialect.sqlcmd() != null) {
+            return ". sqlcmd does not mark a separator or a line break in a value: quote such values, and pass --quotes";
+        }
+        return rowMayBeEscaped || header.mayHaveEscapes() ? ". " + EscapeSurvey.ADVICE : "";
+    }
+
+    private void sayUnlessSurveying(String note) {
+        if (!surveysOnly) {
+            say.accept(note);
+        }
+    }
+
+    private void sayDashes(Line line) {
+        if (!saidDashes) {
+            say.accept("line " + line.number() + ": the file is read as sqlcmd's output, with " + nulls.options(false)
+                    + ". Its dashes, padding and count of rows are left out. If the dashes are an entry, quote its key");
+            saidDashes = true;
+        }
+    }
+
+    /** ENCLOSED BY puts quotes around all text of a column, so one cell without them shows that they are text there. */
+    private void sayKeptQuotes(Line line, List<CsvField> row) {
+        for (int place = 0; place < row.size() && !saidQuotes; place++) {
+            String text = row.get(place).text();
+            if (text.startsWith("\"") && !withBareText.get(place)) {
+                sayUnlessSurveying("line " + line.number() + ": " + MAY_BE_ENCLOSED + ". They are stored as text, here and below");
+                saidQuotes = true;
+            } else if (!text.isEmpty()) {
+                withBareText.set(place);
+            }
+        }
     }
 
     /** Spreadsheets save empty columns without a name, so such a column is named only when it has a value. */

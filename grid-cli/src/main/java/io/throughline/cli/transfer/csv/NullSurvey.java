@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A file shows that a marker is NULL by having it in a column whose type has no such value, or by leaving it without quotes in a
  * column whose other text has quotes that it does not need, as R does. A file with empty cells has another way to write NULL, so a
  * marker that it has only in text is text. Where the rows show neither, the survey refuses the file.
+ * Keys follow the same rules, but a marker that occurs only in keys is text, because keys are seldom missing.
  *
  * <p>A file is surveyed to its end before a row is written. A pipe can only be surveyed as it is imported, so the survey refuses to go on
  * when a later row changes what an earlier one meant.
@@ -51,6 +52,13 @@ final class NullSurvey {
 
         /** The first in each column, by the column's place. */
         private final Map<Integer, Cell> inText = new LinkedHashMap<>();
+
+        private final Map<Integer, Cell> inKeys = new LinkedHashMap<>();
+
+        /** Keys may be numbers without quotes in a file whose text has quotes, so the other columns count first. */
+        private Map<Integer, Cell> deciding() {
+            return inText.isEmpty() ? inKeys : inText;
+        }
     }
 
     NullSurvey(CsvColumns columns, boolean escapes, Consumer<String> say) {
@@ -60,7 +68,12 @@ final class NullSurvey {
     }
 
     void add(long line, List<CsvField> row) {
-        for (int place : columns.valuePlaces()) {
+        add(line, row, columns.valuePlaces());
+        add(line, row, columns.keyPlaces().stream().filter(place -> !row.get(place).isBlank()).toList());
+    }
+
+    private void add(long line, List<CsvField> row, List<Integer> places) {
+        for (int place : places) {
             CsvField field = row.get(place);
             String text = Spaces.strip(field.text());
             boolean isText = columns.holdsText(place);
@@ -80,9 +93,10 @@ final class NullSurvey {
         }
     }
 
-    private static void note(Sightings seen, Cell cell, boolean isText) {
+    private void note(Sightings seen, Cell cell, boolean isText) {
         if (isText) {
-            seen.inText.putIfAbsent(cell.place(), cell);
+            Map<Integer, Cell> cells = columns.keyPlaces().contains(cell.place()) ? seen.inKeys : seen.inText;
+            cells.putIfAbsent(cell.place(), cell);
         } else if (seen.firstTyped == null) {
             seen.firstTyped = cell;
         }
@@ -95,7 +109,7 @@ final class NullSurvey {
         }
         Set<String> nulls = new HashSet<>();
         markers.forEach((spelling, seen) -> {
-            if (!seen.inText.isEmpty() && isNull(spelling, seen)) {
+            if (!seen.deciding().isEmpty() && isNull(spelling, seen)) {
                 nulls.add(spelling);
             }
         });
@@ -138,16 +152,16 @@ final class NullSurvey {
     }
 
     private boolean isNull(String spelling, Sightings seen) {
-        Cell text = seen.inText.values().iterator().next();
+        Cell text = seen.deciding().values().iterator().next();
         Cell typed = seen.firstTyped;
         boolean quoted = spelling.startsWith("\"");
         boolean word = NullMarkers.WORDS.contains(quoted ? spelling.substring(1, spelling.length() - 1) : spelling);
         boolean amongQuoted = !quoted
-                && seen.inText.keySet().stream().noneMatch(withBareText::get)
-                && seen.inText.keySet().stream().anyMatch(withNeedlessQuotes::get);
+                && seen.deciding().keySet().stream().noneMatch(withBareText::get)
+                && seen.deciding().keySet().stream().anyMatch(withNeedlessQuotes::get);
         boolean hasEmptyCells = escapes || empty.firstTyped != null || !empty.inText.isEmpty();
         boolean isNull = amongQuoted || typed != null;
-        boolean open = !amongQuoted && (typed != null ? word : !(word || quoted || hasEmptyCells));
+        boolean open = !amongQuoted && (typed != null ? word : !(word || quoted || hasEmptyCells || seen.inText.isEmpty()));
         Boolean earlier = decided.put(spelling, isNull);
         if (open || (earlier != null && earlier != isNull)) {
             throw new IllegalArgumentException(has(text, spelling) + ", which may be text or mean NULL"

@@ -70,7 +70,7 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
                 ZERO_FRACTION.matcher(withoutExponent(unambiguous(text))).replaceFirst("");
         if (number.contains("e") || number.contains("E")) {
             throw new IllegalArgumentException("a spreadsheet drops digits when it writes a whole number with an"
-                    + " exponent. Save the file with all digits");
+                    + " exponent. Save the file with all digits, in R after options(scipen = 99)");
         }
         if (number.contains(".")) {
             throw new IllegalArgumentException("it is no whole number");
@@ -78,13 +78,13 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
         return number;
     }
 
-    /** Writes 2.025E+03 as 2025. It leaves 2.03E+03 as it is, whose last digit may have been dropped. */
+    /** Writes 2.025E+03 as 2025, and R's 1e+05 as 100000. It leaves 2.03E+03 as it is, whose last digit may have been dropped. */
     static String withoutExponent(String number) {
         if (!SHORT_EXPONENT.matcher(number).matches()) {
             return number;
         }
         BigDecimal value = new BigDecimal(number);
-        return value.scale() < 0 ? number : value.toPlainString();
+        return value.scale() < 0 ? RoundNumbers.digits(number).orElse(number) : value.toPlainString();
     }
 
     private static Optional<String> read(Pattern spelling, String text) {

@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.importing;
 
 import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.csv.RoundNumbers;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -13,6 +14,7 @@ final class BadLines {
     private final Consumer<String> report;
     private final AtomicLong count = new AtomicLong();
     private final AtomicBoolean warnedOfSpelling = new AtomicBoolean();
+    private final AtomicBoolean warnedOfExponent = new AtomicBoolean();
 
     BadLines(Consumer<String> report) {
         this.report = report;
@@ -23,6 +25,13 @@ final class BadLines {
         if (warnedOfSpelling.compareAndSet(false, true)) {
             report.accept("line " + line + ": the key '" + Excerpt.of(inFile) + "' is stored as " + stored
                     + ". If the file spells one key in several ways, the last line wins.");
+        }
+    }
+
+    /** Warns once of a key of text that may be a number as R writes it. */
+    void warnOfExponent(long line, String key) {
+        if (RoundNumbers.digits(key).isPresent() && warnedOfExponent.compareAndSet(false, true)) {
+            report.accept("line " + line + ": the key " + RoundNumbers.keptAsText(key));
         }
     }
 

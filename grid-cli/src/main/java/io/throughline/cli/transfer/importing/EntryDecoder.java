@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.importing;
 
 import io.throughline.cli.transfer.Parsed;
+import io.throughline.cli.transfer.csv.RoundNumbers;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.internal.Serialized;
@@ -35,7 +36,8 @@ public record EntryDecoder(
             throw untyped("key", "text, long, integer or uuid");
         }
         KeyType type = entry.anyKey() ? ANY_KEYS : fileKeys;
-        Object key = type.parse(entry.key());
+        boolean isNumber = Number.class.isAssignableFrom(type.javaType());
+        Object key = type.parse(isNumber ? RoundNumbers.digits(entry.key()).orElse(entry.key()) : entry.key());
         return new DecodedKey(convert("key", key, mapKeys.javaType()), type.print(key));
     }
 

@@ -54,17 +54,17 @@ public record ImportFile(
     }
 
     /**
-     * Reads a file that has one column for each field to its end, to decide how it writes NULL.
+     * Reads a file that has one column for each field to its end, to decide how it writes NULL and whether it has escapes.
      *
      * @throws IllegalArgumentException if the file leaves that open, or its header does not fit
      */
     ImportFile surveyed(Consumer<String> say) throws IOException {
-        if (format == FileFormat.NDJSON || csv.columns() == null || csv.nulls() != null || isReadOnce()) {
+        if (format == FileFormat.NDJSON || csv.columns() == null || isReadOnce()) {
             return this;
         }
         try (InputStream in = open()) {
             LineReader lines = new LineReader(in, 0, 1, limit);
-            NullMarkers nulls = CsvReader.survey(lines, CsvHeader.read(lines, csv), say);
+            NullMarkers nulls = CsvReader.survey(lines, CsvHeader.read(lines, csv), csv.nulls(), say);
             return new ImportFile(file, format, encoding, decoder, csv.with(nulls), limit, keyFields);
         }
     }

@@ -188,6 +188,8 @@ final class Importer implements AutoCloseable {
         }
         if (!entry.anyKey() && !key.spelling().equals(entry.key())) {
             badLines.respelled(entry.line(), entry.key(), key.spelling());
+        } else if (key.object() instanceof String text) {
+            badLines.warnOfExponent(entry.line(), text);
         }
         // Each attempt works out the time that is left, so that a retry does not lengthen the entry's life.
         Supplier<CompletionStage<?>> write = () -> end.equals(EntryEnd.NEVER)

@@ -190,7 +190,7 @@ class CsvColumnsTest {
         assertThat(read("Id;;;\n NAME ;Price;ID;\nAda;1,5;7;\nBo;2;8;x\nCy;3;;\n"))
                 .containsExactly(
                         "7={\"name\":\"Ada\",\"price\":1.5}",
-                        "column 4 has 'x', but no name; name it in the header",
+                        "column 4 has 'x', but no name; name it in the header, or leave it out with --ignore-column ''",
                         "the key is empty; every row needs one");
     }
 

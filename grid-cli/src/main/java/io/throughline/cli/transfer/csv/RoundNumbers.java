@@ -1,0 +1,34 @@
+package io.throughline.cli.transfer.csv;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the whole numbers that R writes with an exponent, such as {@code 1e+05}.
+ *
+ * <p>R writes 15 significant digits, so these are exact below 10^15. It uses an exponent only where that is shorter, with a small e and
+ * without trailing zeros. Other spellings may be rounded: a spreadsheet's has a capital E, and that of C's {@code %g} has six digits.
+ */
+public final class RoundNumbers {
+
+    private static final Pattern SPELLING = Pattern.compile("-?[1-9]([.,]\\d{0,13}[1-9])?e\\+(0\\d|1[0-4])");
+    private static final int DIGITS_OF_PRINTF = 6;
+
+    private RoundNumbers() {}
+
+    /** Returns the warning for such a number in a place that holds text, where it may also be meant as it stands. */
+    public static String keptAsText(String text) {
+        return text + " is stored as that text. If R wrote it for a number, write the file again after options(scipen = 99)";
+    }
+
+    /** Returns all digits of the number, or nothing if the text is no such number. */
+    public static Optional<String> digits(String text) {
+        if (!text.startsWith("e+", text.length() - 4) || !SPELLING.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        BigDecimal number = new BigDecimal(text.replace(',', '.'));
+        return Optional.of(number.toPlainString())
+                .filter(digits -> digits.length() > text.length() && number.precision() != DIGITS_OF_PRINTF);
+    }
+}

@@ -1,0 +1,83 @@
+package io.throughline.cli.transfer.csv;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The output of SQL Server's sqlcmd, as pkg/sqlcmd/format.go of go-sqlcmd writes it. Dashes underline each name, and a count follows the
+ * rows. Nothing is quoted or escaped. Without -W, each cell is padded to the width of its dashes: text on the right, and numbers and
+ * times on the left.
+ *
+ * @param dashes the line below the header
+ */
+record SqlcmdLayout(String dashes, char separator, List<Integer> widths, boolean padded) {
+
+    static final NullMarkers NULLS = NullMarkers.named(List.of("NULL"));
+
+    private static final Pattern COUNT = Pattern.compile("\\(\\d++ row(s|\\(s\\))? affected\\) *+");
+    private static final Pattern TRANSLATED_COUNT = Pattern.compile("\\(\\d++ [\\p{L} ()]{1,60}\\) *+");
+    private static final Pattern RIGHT_ALIGNED = Pattern.compile(" ++(NULL|[-.\\d][-+.:\\deE ]*+(?<=\\d))");
+
+    /** Returns null unless the second line underlines each name of the header. */
+    static @Nullable SqlcmdLayout of(String header, String below, char separator) {
+        if (!below.startsWith("-") || !below.chars().allMatch(c -> c == '-' || c == separator)) {
+            return null;
+        }
+        List<Integer> widths = CsvFields.withoutQuotes(below, separator).fields().stream()
+                .map(field -> field.text().length())
+                .toList();
+        List<CsvField> names = cut(header, widths, separator);
+        if (names.isEmpty() || widths.contains(0)) {
+            return null;
+        }
+        boolean padded = header.length() < below.length() || names.stream().anyMatch(CsvField::endsWithSpace);
+        return new SqlcmdLayout(below, separator, widths, padded);
+    }
+
+    /** Whether the line is the dashes or the count, and so no row. */
+    boolean isDecoration(String line) {
+        return line.equals(dashes)
+                || (widths.size() > 1 ? TRANSLATED_COUNT : COUNT).matcher(line).matches();
+    }
+
+    /** @param enclosed whether the query has put quotes around its text */
+    CsvFields split(String line, boolean enclosed) {
+        List<CsvField> cells = padded && !enclosed ? cut(line, widths, separator) : List.of();
+        CsvFields row = new CsvFields(cells, false, "");
+        if (cells.isEmpty()) {
+            row = enclosed ? CsvFields.split(line, separator) : CsvFields.withoutQuotes(line, separator);
+        }
+        return padded
+                ? new CsvFields(row.fields().stream().map(SqlcmdLayout::unpadded).toList(), row.quoteIsOpen(), row.problem())
+                : row;
+    }
+
+    /** Cuts by width, so a cell may contain the separator. Returns no cells if the line has other widths. */
+    private static List<CsvField> cut(String line, List<Integer> widths, char separator) {
+        List<CsvField> cells = new ArrayList<>();
+        int from = 0;
+        for (int width : widths.subList(0, widths.size() - 1)) {
+            int to = from + width;
+            if (to >= line.length() || line.charAt(to) != separator) {
+                return List.of();
+            }
+            cells.add(new CsvField(line.substring(from, to), false));
+            from = to + 1;
+        }
+        cells.add(new CsvField(line.substring(from), false));
+        return line.length() - from > widths.get(widths.size() - 1) ? List.of() : cells;
+    }
+
+    private static CsvField unpadded(CsvField cell) {
+        String text = cell.text();
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return cell.quoted()
+                ? cell
+                : new CsvField(RIGHT_ALIGNED.matcher(text).matches() ? text.strip() : text.substring(0, end), false);
+    }
+}

@@ -1,0 +1,271 @@
+package io.throughline.cli.transfer.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.throughline.cli.transfer.EntryReader;
+import io.throughline.cli.transfer.FileFormat;
+import io.throughline.cli.transfer.Limits;
+import io.throughline.cli.transfer.Parsed;
+import io.throughline.cli.transfer.TimeColumns;
+import io.throughline.cli.transfer.csv.ColumnOptions;
+import io.throughline.cli.transfer.csv.CsvOptions;
+import io.throughline.cli.transfer.csv.CsvWriter;
+import io.throughline.cli.transfer.csv.NullMarkers;
+import io.throughline.cli.transfer.csv.Spellings;
+import io.throughline.cli.transfer.importing.Dialect.Row;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.Kind;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.json.Json;
+import io.throughline.mapstore.row.EntryEnd;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The CSV files of MySQL, R, pandas and sqlcmd are read as they were meant, or refused with an option that settles them. */
+class CsvDialectsTest {
+
+    private static final int SEEDS = Integer.getInteger("tests.seeds", 40);
+    private static final EntryDecoder DECODER = new EntryDecoder(KeyType.of(KeyFormat.LONG), ValueType.of(ValueFormat.JSON));
+    private static final List<String> PIECES =
+            List.of("a", "n", "N", "0", "ä😀", " ", "\\", "\\", "\"", ",", ";", "|", "\t", "\n", "\r", "-", "NULL", "NA");
+    private static final CsvOptions PLAIN = into(Kind.BIGINT, null, Map.of());
+    private static final CsvOptions ESCAPES = into(Kind.BIGINT, true, Map.of());
+    private static final CsvOptions NO_ESCAPES = into(Kind.BIGINT, false, Map.of());
+    private static final CsvOptions TEXT_KEYS = into(Kind.TEXT, null, Map.of());
+    private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false, null);
+
+    private final List<String> said = new ArrayList<>();
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @EnumSource
+    void random_tables_come_in_as_they_were_written_also_after_a_resume(Dialect dialect) throws IOException {
+        CsvOptions options = switch (dialect) {
+            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> ESCAPES;
+            case R -> PLAIN;
+            case PANDAS -> NO_ESCAPES;
+            case SQLCMD, SQLCMD_TRIMMED -> PLAIN.withQuotes(false);
+        };
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Random random = new Random(seed);
+            List<Row> table = table(dialect, random);
+            ImportFile file = file(dialect.write(table, random), options);
+            List<Parsed.Entry> entries = entries(file, Position.START);
+            int done = random.nextInt(table.size());
+
+            assertThat(rows(entries)).as("seed %d", seed).isEqualTo(table);
+            assertThat(entries(file, new Position(entries.get(done).end(), entries.get(done).nextLine())))
+                    .as("seed %d", seed)
+                    .isEqualTo(entries.subList(done + 1, entries.size()));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "MYSQL.*", mode = EnumSource.Mode.MATCH_ALL)
+    void escapes_are_never_stored_without_a_word(Dialect dialect) throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Random random = new Random(seed);
+            String text = "a" + List.of("\\", "\r\n", "\\\"").get(random.nextInt(3)) + "b";
+            said.clear();
+            try {
+                read(dialect.write(List.of(new Row(1, "a", random.nextBoolean() ? 1L : null, text)), random), PLAIN);
+            } catch (IllegalArgumentException refusal) {
+                said.add(String.valueOf(refusal.getMessage()));
+            }
+            assertThat(said).as("seed %d", seed).anyMatch(line -> line.contains("--escapes"));
+        }
+    }
+
+    @Test
+    void likely_escapes_are_refused_before_the_first_row() throws IOException {
+        String content = "id,body,amount\n1,a\\\\b,1\n2,c,\\N\n";
+
+        for (CsvOptions options : List.of(PLAIN, PLAIN.with(NullMarkers.named(List.of("\\N"))))) {
+            assertThatThrownBy(() -> file(content, options)).hasMessageContainingAll("line 2", "--escapes", "--no-escapes");
+        }
+        assertThat(bodies(content, ESCAPES)).startsWith("a\\b");
+        assertThat(bodies(content, NO_ESCAPES)).startsWith("a\\\\b");
+        assertThat(bodies(content + "3,C:\\Users,1\n", PLAIN)).startsWith("a\\\\b");
+    }
+
+    @Test
+    void a_value_column_keeps_its_backslashes_with_a_warning() throws IOException {
+        assertThat(read("key,value\na,x\\\\y\n", KEY_AND_VALUE).get(0).value()).isEqualTo("x\\\\y");
+        assertThat(said).singleElement().asString().contains("line 2", "--escapes");
+    }
+
+    @Test
+    void quotes_that_the_header_does_not_explain_need_an_option() throws IOException {
+        for (Map.Entry<String, CsvOptions> file : Map.of("id,body\n", ESCAPES, "id,body\n--,----\n", PLAIN).entrySet()) {
+            String content = file.getKey() + "1,\"a\"\n";
+
+            assertThatThrownBy(() -> read(content, file.getValue())).hasMessageContainingAll("--quotes", "--no-quotes");
+            assertThat(bodies(content, file.getValue().withQuotes(true))).containsExactly("a");
+            assertThat(bodies(content, file.getValue().withQuotes(false))).containsExactly("\"a\"");
+        }
+        assertThat(bodies("id\tbody\n1\t\"a\"\n", ESCAPES)).containsExactly("\"a\"");
+        assertThat(said).last().asString().contains("--quotes");
+    }
+
+    @Test
+    void a_header_may_end_differently_from_escaped_rows() throws IOException {
+        assertThat(bodies("id\tbody\r\n1\ta\n2\tb\n", ESCAPES)).containsExactly("a", "b");
+        assertThat(bodies("id\tbody\n1\ta\r\n2\tb\r\n", ESCAPES)).containsExactly("a", "b");
+        assertThatThrownBy(() -> read("id\tbody\r\n1\ta\nb\n", ESCAPES)).hasMessageContaining("line end");
+    }
+
+    @Test
+    void an_import_resumes_only_if_quotes_mean_the_same() throws IOException {
+        String content = "id\tbody\n1\t\"a\"\n2\tb\n";
+        Position second = new Position(14, 3);
+        try (ImportCheckpoint first = new ImportCheckpoint(file(content, ESCAPES), "m");
+                ImportCheckpoint same = new ImportCheckpoint(file(content, ESCAPES.withQuotes(false)), "m");
+                ImportCheckpoint other = new ImportCheckpoint(file(content, ESCAPES.withQuotes(true)), "m")) {
+            first.noteWritten(1);
+            first.write(() -> second);
+
+            assertThat(same.read(said::add)).contains(second);
+            assertThatThrownBy(() -> other.read(said::add)).hasMessageContainingAll("--quotes", "--restart");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NULL,1\nb,NULL", "\\N,\\N", "\"a\",1\nNA,2", "--,------\nNULL,1"})
+    void a_files_marker_is_null_in_its_keys(String rows) {
+        assertThatThrownBy(() -> read("id,amount\n" + rows, TEXT_KEYS)).hasMessageContaining("means NULL in this file");
+    }
+
+    @Test
+    void a_key_that_only_looks_like_a_marker_stays_text() throws IOException {
+        assertThat(read("id,amount\nnull,1\nNA,2\n\"NULL\",NULL\n", TEXT_KEYS))
+                .extracting(Parsed.Entry::key)
+                .containsExactly("null", "NA", "NULL");
+        assertThat(said).anyMatch(line -> line.contains("'id' of line 2 has null"));
+    }
+
+    @Test
+    void only_row_numbers_are_left_out_unasked() throws IOException {
+        assertThat(bodies(",id,body\n0,1,a\n", PLAIN)).containsExactly("a");
+        assertThat(said).singleElement().asString().contains("row numbers");
+
+        String named = ",id,body\nMazda,1,a\n";
+        assertThatThrownBy(() -> read(named, PLAIN)).hasMessageContaining("--ignore-column ''");
+        assertThat(bodies(named, into(Kind.BIGINT, null, Map.of("", ColumnOptions.BY_OPTION)))).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.23457E+15", "1E+05", "1.2E+11", "1e+15", "1.23457e+12", "1.20e+11", "1.2e+05"})
+    void a_number_that_may_be_rounded_is_refused(String number) {
+        assertThatThrownBy(() -> read("id,amount\n1," + number, PLAIN)).hasMessageContaining("all digits");
+        assertThatThrownBy(() -> bodies("id,body\n" + number + ",a", PLAIN)).hasMessageContaining("whole number");
+    }
+
+    @Test
+    void text_keeps_an_exponent_with_a_warning() throws IOException {
+        assertThat(bodies("id,body\n1,1e+05\n", PLAIN)).containsExactly("1e+05");
+        assertThat(said).singleElement().asString().contains("'body'", "scipen");
+    }
+
+    @Test
+    void an_exported_entry_of_dashes_is_no_underline() throws IOException {
+        CsvWriter writer = new CsvWriter(TimeColumns.NONE);
+
+        assertThat(read(writer.header() + writer.entry("---", "-----", EntryEnd.NEVER), KEY_AND_VALUE)).hasSize(1);
+        assertThat(read("key,value\n-,-\n", KEY_AND_VALUE)).hasSize(1);
+        assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE)).isEmpty();
+    }
+
+    /** The first row is an ordinary one, which shows how the file writes text, NULL and the end of a line. */
+    private static List<Row> table(Dialect dialect, Random random) {
+        List<Row> rows = new ArrayList<>(List.of(new Row(1, "a", null, "b")));
+        for (int left = 1 + random.nextInt(8); left > 0; left--) {
+            Long amount = random.nextInt(5) == 0 ? null : number(random);
+            rows.add(new Row(number(random), text(dialect, random), amount, text(dialect, random)));
+        }
+        return rows;
+    }
+
+    private static long number(Random random) {
+        return Long.parseLong(random.nextInt(-2000, 2000) + "0".repeat(random.nextInt(11)));
+    }
+
+    private static @Nullable String text(Dialect dialect, Random random) {
+        String text = random.ints(random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining());
+        return random.nextInt(8) > 0 && dialect.canWrite(text) ? text : null;
+    }
+
+    private static CsvOptions into(Kind key, @Nullable Boolean escapes, Map<String, String> ignored) {
+        List<Column> columns =
+                List.of(column("id", key), column("title", Kind.TEXT), column("amount", Kind.BIGINT), column("body", Kind.TEXT));
+        TableShape table = new TableShape("public.notes", false, columns.get(0), 0, false, columns);
+        ColumnOptions options =
+                new ColumnOptions(table, Map.of(), List.of(), false, Map.of(), ignored, new Spellings(null, null, null));
+        return new CsvOptions("key", "value", null, escapes, false, null, options);
+    }
+
+    private static Column column(String name, Kind kind) {
+        return new Column(name, name, kind, false, false, true);
+    }
+
+    private ImportFile file(String content, CsvOptions options) throws IOException {
+        Path file = Files.writeString(folder.resolve("notes.csv"), content);
+        return new ImportFile(file, FileFormat.CSV, null, DECODER, options, Limits.DEFAULT).surveyed(said::add);
+    }
+
+    private List<Parsed.Entry> read(String content, CsvOptions options) throws IOException {
+        return entries(file(content, options), Position.START);
+    }
+
+    private List<String> bodies(String content, CsvOptions options) throws IOException {
+        return rows(read(content, options)).stream().map(row -> String.valueOf(row.body())).toList();
+    }
+
+    /** @throws IllegalArgumentException at the first row that is refused */
+    private List<Parsed.Entry> entries(ImportFile file, Position from) throws IOException {
+        List<Parsed.Entry> entries = new ArrayList<>();
+        try (InputStream in = file.open()) {
+            EntryReader reader = file.reader(in, from, said::add);
+            for (Parsed next = reader.read(); next != null; next = reader.read()) {
+                if (!(next instanceof Parsed.Entry entry)) {
+                    throw new IllegalArgumentException(next + " in\n" + Files.readString(file.file()));
+                }
+                entries.add(entry);
+            }
+        }
+        return entries;
+    }
+
+    private static List<Row> rows(List<Parsed.Entry> entries) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        for (Parsed.Entry entry : entries) {
+            JsonNode row = Json.MAPPER.readTree(entry.value());
+            rows.add(new Row(
+                    (Long) DECODER.key(entry).object(),
+                    row.path("title").textValue(),
+                    row.hasNonNull("amount") ? Long.valueOf(row.path("amount").asText()) : null,
+                    row.path("body").textValue()));
+        }
+        return rows;
+    }
+}

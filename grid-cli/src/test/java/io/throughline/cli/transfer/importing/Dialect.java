@@ -1,0 +1,95 @@
+package io.throughline.cli.transfer.importing;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a table as another program does. The models are MariaDB 10.11, R 4.2, pandas 3 and the source of go-sqlcmd. */
+enum Dialect {
+    MYSQL,
+    MYSQL_ENCLOSED,
+    MYSQL_OPTIONALLY_ENCLOSED,
+    R,
+    PANDAS,
+    SQLCMD,
+    SQLCMD_TRIMMED;
+
+    private static final List<String> NAMES = List.of("id", "title", "amount", "body");
+    private static final int WIDTH = 30;
+
+    record Row(long id, @Nullable String title, @Nullable Long amount, @Nullable String body) {
+
+        List<@Nullable Object> cells() {
+            return Arrays.asList(id, title, amount, body);
+        }
+    }
+
+    boolean hasEscapes() {
+        return this == MYSQL || this == MYSQL_ENCLOSED || this == MYSQL_OPTIONALLY_ENCLOSED;
+    }
+
+    /** Whether the program's file tells this text from every other, and from NULL. */
+    boolean canWrite(String text) {
+        return switch (this) {
+            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED, R -> true;
+            case PANDAS -> !text.isEmpty();
+            case SQLCMD -> !text.matches("(?s).*[\r\n].*|.* |\\s*NULL\\s*");
+            case SQLCMD_TRIMMED -> SQLCMD.canWrite(text) && !text.matches(".*[,;|\t].*");
+        };
+    }
+
+    String write(List<Row> rows, Random random) {
+        String separator = List.of(",", ";", "\t", "|").get(random.nextInt(4));
+        String end = random.nextBoolean() ? "\n" : "\r\n";
+        Function<List<?>, String> line =
+                cells -> cells.stream().map(cell -> cell(cell, separator, end)).collect(Collectors.joining(separator));
+        List<String> lines = new ArrayList<>(List.of(line.apply(NAMES)));
+        rows.forEach(row -> lines.add(line.apply(row.cells())));
+        if (this == R || this == PANDAS) {
+            for (int index = 0; index < lines.size(); index++) {
+                String number = index == 0 ? "" : Integer.toString(this == R ? index : index - 1);
+                lines.set(index, cell(number, separator, end) + separator + lines.get(index));
+            }
+        } else if (!hasEscapes()) {
+            lines.add(1, lines.get(0).replaceAll("[a-z ]", "-"));
+            lines.add(end + "(" + rows.size() + " rows affected)");
+        }
+        return String.join(end, lines) + end;
+    }
+
+    private String cell(@Nullable Object value, String separator, String end) {
+        String text = Objects.toString(value, "NULL");
+        String quoted = '"' + text.replace("\"", "\"\"") + '"';
+        return switch (this) {
+            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> value == null ? "\\N" : escaped(value, separator, end);
+            case R -> value instanceof Long number ? shortest(number, separator) : value == null ? "NA" : quoted;
+            case PANDAS -> value == null ? "" : text.matches("(?s).*[\"\r\n" + separator + "].*") ? quoted : text;
+            case SQLCMD -> {
+                String padding = " ".repeat(WIDTH - text.length());
+                yield value instanceof String ? text + padding : padding + text;
+            }
+            case SQLCMD_TRIMMED -> text;
+        };
+    }
+
+    private String escaped(Object value, String separator, String end) {
+        boolean enclosed = this == MYSQL_ENCLOSED || (this == MYSQL_OPTIONALLY_ENCLOSED && value instanceof String);
+        String text = value.toString().replaceAll("[\\\\" + (enclosed ? "\"" : separator) + end.charAt(0) + "]", "\\\\$0");
+        return enclosed ? '"' + text + '"' : text;
+    }
+
+    /** write.csv2 has semicolons and decimal commas. */
+    private static String shortest(long number, String separator) {
+        String scientific = String.format(Locale.ROOT, "%.14e", (double) number)
+                .replaceFirst("\\.?0*e", "e")
+                .replace('.', separator.equals(";") ? ',' : '.');
+        String plain = Long.toString(number);
+        return scientific.length() < plain.length() ? scientific : plain;
+    }
+}
