@@ -37,6 +37,7 @@ final class JsonLines {
     private final JsonFactory json;
 
     private final LineReader lines;
+    private final boolean ofDocuments;
 
     /** Reads one line, and throws an {@link IllegalArgumentException} if it is no entry. */
     interface Form {
@@ -46,6 +47,7 @@ final class JsonLines {
     /** @param wrappers how many objects a line has around the value */
     JsonLines(LineReader lines, int wrappers) {
         this.lines = lines;
+        this.ofDocuments = wrappers == 0;
         this.json = parsers(wrappers);
     }
 
@@ -73,7 +75,7 @@ final class JsonLines {
     private Parsed parse(Line line, Form form) {
         if (!line.flaw().isEmpty()) {
             // The text of a line that is too long is not kept. A first line of that size is often an array of all entries.
-            boolean mayBeArray = line.number() == 1 && line.text().isEmpty();
+            boolean mayBeArray = ofDocuments && line.number() == 1 && line.text().isEmpty();
             return malformed(line, line.flaw() + (mayBeArray ? ". " + ONE_TO_A_LINE : ""));
         }
         String text = Spaces.strip(line.text());
@@ -89,10 +91,10 @@ final class JsonLines {
     }
 
     /** Without what Jackson says to programmers: where in its source, and which of its features would let it pass. */
-    private static String flaw(JsonProcessingException e, int indent) {
+    private String flaw(JsonProcessingException e, int indent) {
         String flaw = e.getOriginalMessage()
                 .replaceFirst("(?s)[:;]? *(\\((for|start|not rec|consider)|enable `|maybe a).*", "");
-        String advice = SHELL_TOKEN.matcher(flaw).find()
+        String advice = ofDocuments && SHELL_TOKEN.matcher(flaw).find()
                 ? ". If the file is from MongoDB, write it with mongoexport --jsonFormat=relaxed"
                 : "";
         return flaw.startsWith("Unexpected end-of-input")
