@@ -70,7 +70,7 @@ final class CsvColumns {
                 new NumberText(spellings.decimalMark(), likePostgres),
                 new TimeText(spellings.dateOrder(), spellings.zone()));
         this.mayBeExport = names.size() == 2 && isSame(names.get(1).text(), "value");
-        this.keyParts = keys.size() > 1 ? new CsvKeyParts(keys, options, cells) : null;
+        this.keyParts = CsvKeyParts.areNeeded(keys.size(), options.table()) ? new CsvKeyParts(keys, options, cells) : null;
         for (int place = 0; place < names.size(); place++) {
             add(place, names.get(place).text(), keys.contains(place));
         }
@@ -194,6 +194,11 @@ final class CsvColumns {
                 + "; rename it, or leave it out with --ignore-column");
     }
 
+    /** Whether the key's column at this place is a char(n), to which spaces at its end mean nothing. */
+    boolean isPadded(int place) {
+        return column(place).type().isPadded();
+    }
+
     List<Integer> keyPlaces() {
         return keyPlaces;
     }
@@ -313,7 +318,7 @@ final class CsvColumns {
         }
     }
 
-    /** Returns the row's key if several columns make it. The parameter and the exception are as in {@link #document}. */
+    /** Returns the row's key if {@link CsvKeyParts} makes it. The parameter and the exception are as in {@link #document}. */
     Optional<String> compositeKey(List<CsvField> row) {
         return Optional.ofNullable(keyParts).map(parts -> parts.key(row));
     }

@@ -9,8 +9,9 @@ import io.throughline.mapstore.row.CompositeKeys;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Makes a key of several columns from the cells of a CSV row. Numbers and dates are read as in the other cells. */
+/** Makes a key of several columns, or of one such as a date, from the cells of a CSV row. Numbers and dates are read as in the other cells. */
 final class CsvKeyParts {
 
     private final List<Integer> places;
@@ -18,6 +19,11 @@ final class CsvKeyParts {
     private final ColumnOptions options;
     private final CellText cells;
     private final CompositeKeys keys;
+
+    /** Tells whether this many cells of a row are the parts of its key. */
+    static boolean areNeeded(int cells, @Nullable TableShape table) {
+        return cells > 1 || (table != null && table.hasSpeltKey() && !table.hasCompositeKey());
+    }
 
     /** @param places of the key's columns in the header, in the key's order */
     CsvKeyParts(List<Integer> places, ColumnOptions options, CellText cells) {
@@ -31,17 +37,19 @@ final class CsvKeyParts {
 
     /** @throws IllegalArgumentException if a cell is NULL or does not fit its column */
     String key(List<CsvField> row) {
-        return keys.fromParts(IntStream.range(0, places.size())
+        List<String> parts = IntStream.range(0, places.size())
                 .mapToObj(part -> part(columns.get(part), row.get(places.get(part))))
-                .toList());
+                .toList();
+        return parts.size() == 1 ? parts.get(0) : keys.fromParts(parts);
     }
 
     private String part(Column column, CsvField cell) {
         if (cell.isBlank()) {
             throw refusal(column, "is empty; every row needs all parts of its key");
         }
-        if (column.kind() == Kind.TEXT) {
-            if (cell.hasOuterSpace()) {
+        if (column.kind() == Kind.TEXT || column.kind() == Kind.OTHER) {
+            // PostgreSQL writes a char(n) with its padding, and without quotes.
+            if (column.type().isPadded() ? cell.beginsWithSpace() : cell.hasOuterSpace()) {
                 throw refusal(column, "begins or ends with a space; remove it, or quote the cell if it belongs to it");
             }
             return cell.text();

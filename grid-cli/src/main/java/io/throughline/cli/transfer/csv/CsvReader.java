@@ -234,16 +234,17 @@ public final class CsvReader implements EntryReader {
         }
         CsvField key = record.fields().get(header.key());
         String keyText = header.padding().key(key);
+        CsvColumns columns = header.columns();
+        boolean padded = columns != null && columns.isPadded(header.key());
         if (key.hasOuterSpace() && exported) {
             saySpaces(first, key);
-        } else if (key.hasOuterSpace() && keyText.equals(key.text())) {
+        } else if (key.hasOuterSpace() && !padded && keyText.equals(key.text())) {
             return malformed(
                     first,
                     last,
                     "the key '" + Excerpt.of(key.text())
                             + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
         }
-        CsvColumns columns = header.columns();
         if (columns != null) {
             return row(first, last, record.fields(), keyText, columns);
         }
