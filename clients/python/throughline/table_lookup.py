@@ -19,7 +19,13 @@ from throughline.errors import SettingsError
 from throughline.server import Server
 from throughline.settings import KeyFormat, MapSettings, Settings
 from throughline.table_settings import UserTable
-from throughline.table_shape import SPELT_KINDS, KeyPart, TableColumn, TableShape, quoted
+from throughline.table_shape import (
+    SPELT_KINDS,
+    KeyPart,
+    TableColumn,
+    TableShape,
+    quoted,
+)
 
 _log = logging.getLogger("throughline")
 
