@@ -53,8 +53,9 @@ class MongoImportTest {
                 "CREATE ROLE throughline_owner" + login,
                 "CREATE DATABASE shop OWNER throughline_owner");
         List<Type> keys = new ArrayList<>(values.keyTypes());
-        withOneKey = randomTable("one_key", List.of(keys.get(random.nextInt(keys.size()))));
         keys.addAll(values.timeTypes(false));
+        withOneKey = randomTable("one_key", List.of(keys.get(random.nextInt(keys.size()))));
+        keys.add(new Type("boolean", () -> new Value("true", "true")));
         Collections.shuffle(keys, random);
         withKeyParts = randomTable("key_parts", keys);
         server.execute(DATABASE, """
