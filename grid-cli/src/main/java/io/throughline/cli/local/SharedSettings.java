@@ -47,8 +47,7 @@ record SharedSettings(Map<String, String> values) {
 
     private static String key(GridMapConfig map, TableShape shape) {
         return shape.keyColumns().stream()
-                .map(column ->
-                        column.name() + " (" + word(shape.hasSpeltKey() ? column.kind() : map.keyFormat()) + ")")
+                .map(column -> column.name() + " (" + word(shape.hasSpeltKey() ? column.kind() : map.keyFormat()) + ")")
                 .collect(Collectors.joining(", "));
     }
 

@@ -43,8 +43,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserTableAttemptsTest {
 
-    private static final String MAPS = Shop.map("users") + Shop.map("tickets") + Shop.map("seats") + Shop.map("links")
-            + Shop.map("logins") + Shop.map("tags", "key-column: slug");
+    private static final String MAPS = Shop.map("users")
+            + Shop.map("tickets")
+            + Shop.map("seats")
+            + Shop.map("links")
+            + Shop.map("logins")
+            + Shop.map("tags", "key-column: slug");
 
     /** Within {@code attempts.max-clock-skew}, and long enough for a slow machine. */
     private static final Duration LONG = Duration.ofSeconds(50);
@@ -301,7 +305,8 @@ class UserTableAttemptsTest {
         List<BiConsumer<String, HazelcastJsonValue>> puts = List.of(
                 members::set,
                 (key, value) -> members.set(
-                        key, new AttemptEnvelope(logins.put(key, value).attempt(LONG).attempt(), value)),
+                        key,
+                        new AttemptEnvelope(logins.put(key, value).attempt(LONG).attempt(), value)),
                 (key, value) -> run(logins.put(key, value)),
                 (key, value) -> {
                     Object row = members.putIfAbsent(key, value);
@@ -309,7 +314,9 @@ class UserTableAttemptsTest {
                 },
                 (key, value) -> {
                     Object row = run(logins.putIfAbsent(key, value)).current();
-                    assertThat(row == null || run(logins.replace(key, row, value)).applied()).isTrue();
+                    assertThat(row == null
+                                    || run(logins.replace(key, row, value)).applied())
+                            .isTrue();
                 });
 
         for (int tenant = 0; tenant < puts.size(); tenant++) {
@@ -328,7 +335,9 @@ class UserTableAttemptsTest {
     void puts_of_one_batch_cannot_generate_each_others_keys() {
         PartitionService partitions = grid.member(0).getPartitionService();
         int tenant = IntStream.iterate(100, next -> next + 1)
-                .filter(each -> partitions.getPartition(CompositeKey.of("a", each)).getPartitionId()
+                .filter(each -> partitions
+                                .getPartition(CompositeKey.of("a", each))
+                                .getPartitionId()
                         == partitions.getPartition(CompositeKey.of("b", each)).getPartitionId())
                 .findFirst()
                 .orElseThrow();

@@ -51,7 +51,11 @@ public record TableShape(
         }
 
         public boolean canBeKeyPart() {
-            return keyFormat().isPresent() || this == BOOLEAN || this == DATE || this == TIMESTAMP || this == TIMESTAMPTZ;
+            return keyFormat().isPresent()
+                    || this == BOOLEAN
+                    || this == DATE
+                    || this == TIMESTAMP
+                    || this == TIMESTAMPTZ;
         }
 
         /** Returns the format of the keys that a column of this kind has, unless they are spelt as strings. */

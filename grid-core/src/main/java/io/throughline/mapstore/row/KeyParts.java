@@ -110,8 +110,9 @@ public final class KeyParts {
         if (exceeds) {
             throw new InvalidRowException(
                     ErrorCode.KEY_INVALID,
-                    subject + " has more than the " + part.limit() + (isTime ? " digits after the second" : " characters")
-                            + " of the column " + part.column().quotedName());
+                    subject + " has more than the " + part.limit()
+                            + (isTime ? " digits after the second" : " characters") + " of the column "
+                            + part.column().quotedName());
         }
     }
 

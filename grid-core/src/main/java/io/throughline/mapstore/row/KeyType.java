@@ -31,7 +31,9 @@ public interface KeyType {
         if (shape == null || !shape.hasSpeltKey()) {
             return of(map.keyFormat());
         }
-        return shape.hasCompositeKey() ? new CompositeKeys(shape.keyParts()) : new SpeltKeys(shape.keyParts().get(0));
+        return shape.hasCompositeKey()
+                ? new CompositeKeys(shape.keyParts())
+                : new SpeltKeys(shape.keyParts().get(0));
     }
 
     /** As {@link #of(KeyFormat)}, for a table that can also hold a {@link LongKey}. */

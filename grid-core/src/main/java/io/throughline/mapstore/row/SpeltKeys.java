@@ -14,7 +14,8 @@ record SpeltKeys(KeyPart part) implements KeyType {
         if (!(key instanceof String text)) {
             throw new InvalidRowException(
                     ErrorCode.KEY_TYPE,
-                    "the key is a " + key.getClass().getTypeName() + ", and keys are strings with the text of the column "
+                    "the key is a " + key.getClass().getTypeName()
+                            + ", and keys are strings with the text of the column "
                             + part.column().quotedName());
         }
         Key checked = TextKeys.INSTANCE.check(text);

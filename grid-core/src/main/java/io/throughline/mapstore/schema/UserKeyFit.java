@@ -36,8 +36,12 @@ record UserKeyFit(UserTableCatalog catalog) {
     }
 
     private static Optional<String> typeFault(Attribute part) {
-        if (part.array() || !(part.kind().canBeKeyPart() || part.type().isEnum() || part.type().isPadded())) {
-            boolean ambiguous = part.kind() == Kind.NUMERIC || part.type().name().equals("citext");
+        if (part.array()
+                || !(part.kind().canBeKeyPart()
+                        || part.type().isEnum()
+                        || part.type().isPadded())) {
+            boolean ambiguous =
+                    part.kind() == Kind.NUMERIC || part.type().name().equals("citext");
             return Optional.of("of type " + part.declared()
                     + ". A key must be made of smallint, integer, bigint, uuid, text, varchar, char(n), boolean, enums, dates or timestamps"
                     + (ambiguous
@@ -58,7 +62,8 @@ record UserKeyFit(UserTableCatalog catalog) {
                 .orElseGet(() -> "has " + setting(names)
                         + " without a unique index on exactly that, which is neither partial nor deferrable"
                         + (names.size() > 1 ? " and has the columns' collations" : "")
-                        + ". Drop any deferrable one and run CREATE UNIQUE INDEX ON " + catalog.relation().name()
+                        + ". Drop any deferrable one and run CREATE UNIQUE INDEX ON "
+                        + catalog.relation().name()
                         + names.stream().map(TableShape::quoted).collect(Collectors.joining(", ", " (", ")"))
                         + otherKey().map(other -> ", or write " + other).orElse(""));
     }
@@ -70,8 +75,9 @@ record UserKeyFit(UserTableCatalog catalog) {
         }
         return otherKey()
                 .map(other -> "Declare " + declare + other)
-                .orElse("No unique index of the table can serve as a key. Create one, if need be on a new column, and declare "
-                        + declare + "its columns as key-column");
+                .orElse(
+                        "No unique index of the table can serve as a key. Create one, if need be on a new column, and declare "
+                                + declare + "its columns as key-column");
     }
 
     /** Returns the setting for a key that would be accepted. */
@@ -80,7 +86,10 @@ record UserKeyFit(UserTableCatalog catalog) {
                 .filter(attribute -> typeFault(attribute).isEmpty())
                 .map(Attribute::name)
                 .collect(Collectors.toSet());
-        return catalog.uniqueIndexes().stream().filter(usable::containsAll).findFirst().map(UserKeyFit::setting);
+        return catalog.uniqueIndexes().stream()
+                .filter(usable::containsAll)
+                .findFirst()
+                .map(UserKeyFit::setting);
     }
 
     private static String setting(List<String> columns) {

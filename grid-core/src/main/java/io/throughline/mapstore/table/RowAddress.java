@@ -32,7 +32,8 @@ public record RowAddress(Table table, Key key, int partition, String shard) {
         try {
             return new RowAddress(table, table.keyType().check(key), partition, shard);
         } catch (InvalidRowException e) {
-            RowOperation operation = new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard);
+            RowOperation operation =
+                    new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard);
             if (e.code() == ErrorCode.KEY_INVALID && table.config().hasUserTable()) {
                 // An iterator or an export may have taken the key from the table.
                 throw operation.refused(

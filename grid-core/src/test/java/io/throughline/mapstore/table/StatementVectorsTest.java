@@ -103,7 +103,10 @@ class StatementVectorsTest {
         describe(withGeneratedKey(), "{\"total\": 1}", actual.putObject("generated keys"));
         describe(withGeneratedKey(), "{}", actual.putObject("generated keys and no fields"));
         describe(withSpeltKey(new TableShape.BaseType("s", "e", true)), "{}", actual.putObject("enum keys"));
-        describe(withSpeltKey(new TableShape.BaseType("pg_catalog", "bpchar", false)), "{}", actual.putObject("bpchar keys"));
+        describe(
+                withSpeltKey(new TableShape.BaseType("pg_catalog", "bpchar", false)),
+                "{}",
+                actual.putObject("bpchar keys"));
 
         assertIsInVectors(actual, "table-statements.json");
     }

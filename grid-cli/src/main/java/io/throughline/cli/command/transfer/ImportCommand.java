@@ -182,9 +182,10 @@ public @Command(
     @Option(
             names = "--escapes",
             negatable = true,
-            description = "Read the backslash escapes of MySQL, and of the text format of PostgreSQL's COPY. There, \\n is a"
-                    + " line break, \\t is a tab, and \\N is NULL. With --no-escapes, a backslash is an ordinary"
-                    + " character. That is also the default, except that a possible escape is warned of or refused.")
+            description =
+                    "Read the backslash escapes of MySQL, and of the text format of PostgreSQL's COPY. There, \\n is a"
+                            + " line break, \\t is a tab, and \\N is NULL. With --no-escapes, a backslash is an ordinary"
+                            + " character. That is also the default, except that a possible escape is warned of or refused.")
     private @Nullable Boolean escapes;
 
     @Option(

@@ -70,7 +70,8 @@ final class CsvColumns {
                 new NumberText(spellings.decimalMark(), likePostgres),
                 new TimeText(spellings.dateOrder(), spellings.zone()));
         this.mayBeExport = names.size() == 2 && isSame(names.get(1).text(), "value");
-        this.keyParts = CsvKeyParts.areNeeded(keys.size(), options.table()) ? new CsvKeyParts(keys, options, cells) : null;
+        this.keyParts =
+                CsvKeyParts.areNeeded(keys.size(), options.table()) ? new CsvKeyParts(keys, options, cells) : null;
         for (int place = 0; place < names.size(); place++) {
             add(place, names.get(place).text(), keys.contains(place));
         }
@@ -78,7 +79,11 @@ final class CsvColumns {
         for (int part = 0; part < keys.size(); part++) {
             int place = keys.get(part);
             boolean typed = table != null && table.keyColumns().size() == keys.size();
-            ofKey.put(place, typed ? Objects.requireNonNull(table).keyColumns().get(part) : field(names.get(place).text()));
+            ofKey.put(
+                    place,
+                    typed
+                            ? Objects.requireNonNull(table).keyColumns().get(part)
+                            : field(names.get(place).text()));
         }
         this.keyPlaces = keys;
         this.valuePlaces =
@@ -285,7 +290,8 @@ final class CsvColumns {
         if (text.isEmpty()) {
             return;
         }
-        if (place > 0 || !ROW_NUMBER.matcher(RoundNumbers.digits(text).orElse(text)).matches()) {
+        if (place > 0
+                || !ROW_NUMBER.matcher(RoundNumbers.digits(text).orElse(text)).matches()) {
             throw new IllegalArgumentException("column " + (place + 1) + " has '" + Excerpt.of(cell)
                     + "', but no name; name it in the header, or leave it out with --ignore-column ''");
         }
@@ -297,7 +303,9 @@ final class CsvColumns {
     }
 
     private void sayExponent(Column column, CsvField cell, Consumer<String> say) {
-        if (!saidExponent && column.kind() == Kind.TEXT && RoundNumbers.digits(cell.text()).isPresent()) {
+        if (!saidExponent
+                && column.kind() == Kind.TEXT
+                && RoundNumbers.digits(cell.text()).isPresent()) {
             say.accept("In the column '" + Excerpt.of(column.name()) + "', " + RoundNumbers.keptAsText(cell.text()));
             saidExponent = true;
         }

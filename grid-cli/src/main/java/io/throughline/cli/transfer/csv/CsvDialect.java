@@ -43,7 +43,12 @@ record CsvDialect(
             quotes = likeMysql ? Quotes.UNKNOWN : Quotes.PROBABLY_TEXT;
         }
         return new CsvDialect(
-                separator, options.escapes(), quotes, header.terminator(), below == null ? "" : below.terminator(), sqlcmd);
+                separator,
+                options.escapes(),
+                quotes,
+                header.terminator(),
+                below == null ? "" : below.terminator(),
+                sqlcmd);
     }
 
     boolean isEscaped() {

@@ -78,7 +78,8 @@ public record CsvHeader(
                             .flatMap(dialect -> ofColumns(whole, dialect, options).stream())
                             .findFirst());
             if (header.isPresent()) {
-                above.forEach(title -> refuseEntry(title, whole, header.get().dialect().separator()));
+                above.forEach(title ->
+                        refuseEntry(title, whole, header.get().dialect().separator()));
                 return header.get().padded(lines);
             }
             above.add(whole);
@@ -145,7 +146,10 @@ public record CsvHeader(
 
     /** Between tabs, spreadsheets let a backslash stand for itself, and PostgreSQL's COPY doesn't. It quotes no name. */
     boolean mayHaveEscapes() {
-        return dialect.escapes() == null && dialect.sqlcmd() == null && dialect.separator() == '\t' && names.stream().noneMatch(CsvField::quoted);
+        return dialect.escapes() == null
+                && dialect.sqlcmd() == null
+                && dialect.separator() == '\t'
+                && names.stream().noneMatch(CsvField::quoted);
     }
 
     private CsvHeader padded(LineReader lines) throws IOException {
@@ -158,8 +162,7 @@ public record CsvHeader(
             row = lines.peek();
         }
         List<CsvField> first = row == null ? List.of() : split(row.text()).fields();
-        return new CsvHeader(
-                dialect, names, key, value, expiry, CsvPadding.of(names, first), origin, columns);
+        return new CsvHeader(dialect, names, key, value, expiry, CsvPadding.of(names, first), origin, columns);
     }
 
     private static @Nullable Line next(LineReader lines) throws IOException {
@@ -221,8 +224,7 @@ public record CsvHeader(
             return Optional.empty();
         }
         int expiry = expiryColumn(line, names, options.expiryColumn());
-        CsvHeader header =
-                new CsvHeader(dialect, names, key, value, expiry, CsvPadding.NONE, origin, null);
+        CsvHeader header = new CsvHeader(dialect, names, key, value, expiry, CsvPadding.NONE, origin, null);
         if (header.isBetterReadAsColumns(line, options.columns())) {
             return Optional.empty();
         }
@@ -263,7 +265,8 @@ public record CsvHeader(
         List<CsvField> names = fields.fields();
         List<Integer> keys = keyColumns(line, names, wanted);
         TableShape table = wanted.table();
-        boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count() < (wanted.keyNames().contains("") ? 1 : 2)
+        boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count()
+                        < (wanted.keyNames().contains("") ? 1 : 2)
                 && (table == null || table.columns().size() > 1);
         if (keys.contains(-1) || mayBeTitle || !fields.complete()) {
             return Optional.empty();
@@ -275,17 +278,9 @@ public record CsvHeader(
                     "line " + line.number() + ": the header has no value column, so --skip-null does not apply");
         }
         try {
-            CsvColumns columns =
-                    new CsvColumns(names, keys, wanted, dialect.separator() == ',' || dialect.isEscaped());
-            return Optional.of(new CsvHeader(
-                    dialect,
-                    names,
-                    keys.get(0),
-                    -1,
-                    expiry,
-                    CsvPadding.NONE,
-                    Origin.OTHER,
-                    columns));
+            CsvColumns columns = new CsvColumns(names, keys, wanted, dialect.separator() == ',' || dialect.isEscaped());
+            return Optional.of(
+                    new CsvHeader(dialect, names, keys.get(0), -1, expiry, CsvPadding.NONE, Origin.OTHER, columns));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("line " + line.number() + ": " + e.getMessage(), e);
         }

@@ -47,11 +47,13 @@ public record CsvOptions(
     }
 
     public CsvOptions with(@Nullable NullMarkers markers) {
-        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, markers, quotes);
+        return new CsvOptions(
+                keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, markers, quotes);
     }
 
     public CsvOptions withQuotes(@Nullable Boolean enclose) {
-        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, nulls, enclose);
+        return new CsvOptions(
+                keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, nulls, enclose);
     }
 
     /** @param required whether a file without the column is refused */

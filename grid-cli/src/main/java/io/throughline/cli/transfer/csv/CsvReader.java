@@ -23,8 +23,9 @@ public final class CsvReader implements EntryReader {
             "has a backslash, which may stand for itself or begin an escape: give --escapes if MySQL or PostgreSQL's COPY"
                     + " wrote the file as text (\\n is a line break then, \\N is NULL), else --no-escapes";
 
-    private static final String MAY_BE_ENCLOSED = "has quotes that may enclose a field or belong to its text. Pass --quotes"
-            + " if they enclose it, as with MySQL's ENCLOSED BY, or --no-quotes if they are text";
+    private static final String MAY_BE_ENCLOSED =
+            "has quotes that may enclose a field or belong to its text. Pass --quotes"
+                    + " if they enclose it, as with MySQL's ENCLOSED BY, or --no-quotes if they are text";
 
     private final LineReader lines;
     private final CsvHeader header;
@@ -79,8 +80,8 @@ public final class CsvReader implements EntryReader {
      * @param named the markers that the user has named, if any
      * @throws IllegalArgumentException if they leave that open, or seem to have escapes that no option has settled
      */
-    public static NullMarkers survey(LineReader lines, CsvHeader header, @Nullable NullMarkers named, Consumer<String> say)
-            throws IOException {
+    public static NullMarkers survey(
+            LineReader lines, CsvHeader header, @Nullable NullMarkers named, Consumer<String> say) throws IOException {
         CsvReader reader = new CsvReader(lines, header, false, named, say);
         NullSurvey survey = reader.survey;
         if (header.columns() == null || (survey == null && !reader.looksForEscapes())) {
@@ -157,7 +158,9 @@ public final class CsvReader implements EntryReader {
     }
 
     private boolean looksForEscapes() {
-        return dialect.escapes() == null && dialect.sqlcmd() == null && header.origin() != CsvHeader.Origin.SPREADSHEET_EXPORT;
+        return dialect.escapes() == null
+                && dialect.sqlcmd() == null
+                && header.origin() != CsvHeader.Origin.SPREADSHEET_EXPORT;
     }
 
     private void lookForEscapes(Line first, CharSequence text, CsvFields fields) {
@@ -165,7 +168,8 @@ public final class CsvReader implements EntryReader {
         boolean refused = !surveysOnly
                 && header.mayHaveEscapes()
                 && (header.columns() != null || header.names().size() == 2)
-                && (!fields.complete() || fields.fields().stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped));
+                && (!fields.complete()
+                        || fields.fields().stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped));
         rowMayBeEscaped = looksForEscapes() && !refused && backslashes.add(first.number(), text.toString(), fields);
     }
 
@@ -370,7 +374,11 @@ public final class CsvReader implements EntryReader {
     }
 
     private void sayKeyMarker(Line line, CsvField key) {
-        if (saidKeyMarker || escapes || nulls.named() || header.origin() != CsvHeader.Origin.OTHER || header.expiry() >= 0) {
+        if (saidKeyMarker
+                || escapes
+                || nulls.named()
+                || header.origin() != CsvHeader.Origin.OTHER
+                || header.expiry() >= 0) {
             return;
         }
         String spelling = NullMarkers.spelling(key, escapes);
@@ -401,8 +409,9 @@ public final class CsvReader implements EntryReader {
 
     private void sayDashes(Line line) {
         if (!saidDashes) {
-            say.accept("line " + line.number() + ": the file is read as sqlcmd's output, with " + nulls.options(false)
-                    + ". Its dashes, padding and count of rows are left out. If the dashes are an entry, quote its key");
+            say.accept(
+                    "line " + line.number() + ": the file is read as sqlcmd's output, with " + nulls.options(false)
+                            + ". Its dashes, padding and count of rows are left out. If the dashes are an entry, quote its key");
             saidDashes = true;
         }
     }
@@ -412,7 +421,8 @@ public final class CsvReader implements EntryReader {
         for (int place = 0; place < row.size() && !saidQuotes; place++) {
             String text = row.get(place).text();
             if (text.startsWith("\"") && !withBareText.get(place)) {
-                sayUnlessSurveying("line " + line.number() + ": " + MAY_BE_ENCLOSED + ". They are stored as text, here and below");
+                sayUnlessSurveying(
+                        "line " + line.number() + ": " + MAY_BE_ENCLOSED + ". They are stored as text, here and below");
                 saidQuotes = true;
             } else if (!text.isEmpty()) {
                 withBareText.set(place);

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  */
 final class EscapeSurvey {
 
-    static final String ADVICE = "Pass --escapes if MySQL or PostgreSQL's COPY wrote the file with escapes (and --quotes"
-            + " if quotes enclose its fields), or --no-escapes if backslashes stand for themselves";
+    static final String ADVICE =
+            "Pass --escapes if MySQL or PostgreSQL's COPY wrote the file with escapes (and --quotes"
+                    + " if quotes enclose its fields), or --no-escapes if backslashes stand for themselves";
 
     private static final Pattern UNESCAPED_QUOTE = Pattern.compile("(?<!\\\\)\"");
 
@@ -78,7 +79,8 @@ final class EscapeSurvey {
     private static boolean hasDoubledQuotes(CsvFields row) {
         return row.complete()
                 && row.fields().stream()
-                        .anyMatch(field -> field.quoted() && UNESCAPED_QUOTE.matcher(field.text()).find());
+                        .anyMatch(field -> field.quoted()
+                                && UNESCAPED_QUOTE.matcher(field.text()).find());
     }
 
     private Sign sign(String text, int backslash) {

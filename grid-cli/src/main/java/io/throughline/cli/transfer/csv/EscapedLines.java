@@ -55,7 +55,8 @@ final class EscapedLines {
             return bad(last, flaw, !(dialect.isEnclosed() && first.text().isEmpty()));
         }
         if (bareBreak && !last.terminator().endsWith(dialect.lineEnd())) {
-            return bad(last, "has lines that end differently from the header; give the header the rows' line end", false);
+            return bad(
+                    last, "has lines that end differently from the header; give the header the rows' line end", false);
         }
         if (dialect.lineEnd().equals("\n") && last.terminator().equals("\r\n") && mayHaveBareBreaks(row)) {
             finalReturn(row, last);

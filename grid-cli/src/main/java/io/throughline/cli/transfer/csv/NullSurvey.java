@@ -69,7 +69,12 @@ final class NullSurvey {
 
     void add(long line, List<CsvField> row) {
         add(line, row, columns.valuePlaces());
-        add(line, row, columns.keyPlaces().stream().filter(place -> !row.get(place).isBlank()).toList());
+        add(
+                line,
+                row,
+                columns.keyPlaces().stream()
+                        .filter(place -> !row.get(place).isBlank())
+                        .toList());
     }
 
     private void add(long line, List<CsvField> row, List<Integer> places) {
@@ -161,7 +166,8 @@ final class NullSurvey {
                 && seen.deciding().keySet().stream().anyMatch(withNeedlessQuotes::get);
         boolean hasEmptyCells = escapes || empty.firstTyped != null || !empty.inText.isEmpty();
         boolean isNull = amongQuoted || typed != null;
-        boolean open = !amongQuoted && (typed != null ? word : !(word || quoted || hasEmptyCells || seen.inText.isEmpty()));
+        boolean open =
+                !amongQuoted && (typed != null ? word : !(word || quoted || hasEmptyCells || seen.inText.isEmpty()));
         Boolean earlier = decided.put(spelling, isNull);
         if (open || (earlier != null && earlier != isNull)) {
             throw new IllegalArgumentException(has(text, spelling) + ", which may be text or mean NULL"

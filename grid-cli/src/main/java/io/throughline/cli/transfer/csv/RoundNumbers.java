@@ -19,7 +19,8 @@ public final class RoundNumbers {
 
     /** Returns the warning for such a number in a place that holds text, where it may also be meant as it stands. */
     public static String keptAsText(String text) {
-        return text + " is stored as that text. If R wrote it for a number, write the file again after options(scipen = 99)";
+        return text
+                + " is stored as that text. If R wrote it for a number, write the file again after options(scipen = 99)";
     }
 
     /** Returns all digits of the number, or nothing if the text is no such number. */

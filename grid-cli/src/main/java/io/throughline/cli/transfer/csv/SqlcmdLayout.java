@@ -50,7 +50,8 @@ record SqlcmdLayout(String dashes, char separator, List<Integer> widths, boolean
             row = enclosed ? CsvFields.split(line, separator) : CsvFields.withoutQuotes(line, separator);
         }
         return padded
-                ? new CsvFields(row.fields().stream().map(SqlcmdLayout::unpadded).toList(), row.quoteIsOpen(), row.problem())
+                ? new CsvFields(
+                        row.fields().stream().map(SqlcmdLayout::unpadded).toList(), row.quoteIsOpen(), row.problem())
                 : row;
     }
 

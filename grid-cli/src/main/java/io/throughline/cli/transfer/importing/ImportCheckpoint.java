@@ -141,7 +141,8 @@ final class ImportCheckpoint implements AutoCloseable {
     }
 
     private ObjectNode spellings() {
-        ObjectNode json = Json.object().put("--quotes", Objects.toString(file.csv().quotes(), ""));
+        ObjectNode json =
+                Json.object().put("--quotes", Objects.toString(file.csv().quotes(), ""));
         ColumnOptions columns = file.csv().columns();
         if (columns != null) {
             Spellings spellings = columns.spellings();
@@ -167,14 +168,18 @@ final class ImportCheckpoint implements AutoCloseable {
     /** The rows so far were read as the default is: quotes are text with --escapes, and enclose fields without it. */
     private void refuseAddedQuotes(String earlier) {
         Boolean quotes = file.csv().quotes();
-        if (earlier.isEmpty() && quotes != null && quotes.equals(Boolean.TRUE.equals(file.csv().escapes()))) {
-            throw refused("is of an import without " + (quotes ? "--quotes" : "--no-quotes") + ", which may have read its rows differently.");
+        if (earlier.isEmpty()
+                && quotes != null
+                && quotes.equals(Boolean.TRUE.equals(file.csv().escapes()))) {
+            throw refused("is of an import without " + (quotes ? "--quotes" : "--no-quotes")
+                    + ", which may have read its rows differently.");
         }
     }
 
     /** Returns a sentence after a space if the error suggests an option with which {@link #read} would refuse to resume. */
     synchronized String restartAdvice(String error) {
-        List<String> options = new ArrayList<>(List.of("--escapes", "--all-columns", "--value-column", "--ignore-column"));
+        List<String> options =
+                new ArrayList<>(List.of("--escapes", "--all-columns", "--value-column", "--ignore-column"));
         options.add(Boolean.TRUE.equals(file.csv().escapes()) ? "--quotes" : "--no-quotes");
         options.removeIf(option -> !error.contains(option));
         if (anyWritten && error.contains("--null ")) {

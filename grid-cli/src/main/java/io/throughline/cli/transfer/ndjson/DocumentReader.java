@@ -43,7 +43,12 @@ public final class DocumentReader implements EntryReader {
      * @param keyFields fields of the document itself, and not of an object in it; several only for a key of several columns
      * @param columns null unless the map is on a user's table
      */
-    public DocumentReader(LineReader lines, List<String> keyFields, KeyType keys, @Nullable ColumnOptions columns, Consumer<String> say) {
+    public DocumentReader(
+            LineReader lines,
+            List<String> keyFields,
+            KeyType keys,
+            @Nullable ColumnOptions columns,
+            Consumer<String> say) {
         this.lines = new JsonLines(lines, 0);
         this.keyFields = keyFields;
         this.keys = keys;
@@ -69,7 +74,11 @@ public final class DocumentReader implements EntryReader {
             parser.nextToken();
             if (keyFields.contains(field)) {
                 require(!parts.containsKey(field), "'" + field + "' comes a second time");
-                parts.put(field, rows == null ? DocumentKey.read(field, text, parser, Kind.TEXT, null) : rows.keyPart(field, text, parser));
+                parts.put(
+                        field,
+                        rows == null
+                                ? DocumentKey.read(field, text, parser, Kind.TEXT, null)
+                                : rows.keyPart(field, text, parser));
             } else {
                 parser.skipChildren();
                 if (others.size() < NAMED_FIELDS) {

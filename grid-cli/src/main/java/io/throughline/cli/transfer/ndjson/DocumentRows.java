@@ -39,7 +39,8 @@ final class DocumentRows {
     /** Reads the parser's current value, which is that of one of the key's fields. */
     DocumentKey keyPart(String field, String line, JsonParser parser) throws IOException {
         Column column = keyColumns.get(keyFields.indexOf(field));
-        return DocumentKey.read(field, line, parser, column.kind(), options.spellings().zone());
+        return DocumentKey.read(
+                field, line, parser, column.kind(), options.spellings().zone());
     }
 
     /**

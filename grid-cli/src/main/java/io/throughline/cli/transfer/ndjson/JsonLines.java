@@ -27,8 +27,8 @@ final class JsonLines {
     static final JsonFactory DOCUMENTS = parsers(0);
 
     /** What MongoDB's shell and its legacy formats write outside quotes. */
-    private static final Pattern SHELL_TOKEN = Pattern.compile(
-            "token '(NaN|[-+]?Infinity|ObjectId|ISODate|Number(Int|Long|Decimal)|BinData|UUID)'");
+    private static final Pattern SHELL_TOKEN =
+            Pattern.compile("token '(NaN|[-+]?Infinity|ObjectId|ISODate|Number(Int|Long|Decimal)|BinData|UUID)'");
 
     /**
      * Accepts every document that the members store. Jackson's table of field names is off, as it rejects a document with
@@ -74,8 +74,10 @@ final class JsonLines {
 
     private Parsed parse(Line line, Form form) {
         if (!line.flaw().isEmpty()) {
-            // The text of a line that is too long is not kept. A first line of that size is often an array of all entries.
-            boolean mayBeArray = ofDocuments && line.number() == 1 && line.text().isEmpty();
+            // The text of a line that is too long is not kept. A first line of that size is often an array of all
+            // entries.
+            boolean mayBeArray =
+                    ofDocuments && line.number() == 1 && line.text().isEmpty();
             return malformed(line, line.flaw() + (mayBeArray ? ". " + ONE_TO_A_LINE : ""));
         }
         String text = Spaces.strip(line.text());

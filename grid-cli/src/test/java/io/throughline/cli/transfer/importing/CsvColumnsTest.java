@@ -153,16 +153,32 @@ class CsvColumnsTest {
     @Test
     void padded_texts_labels_booleans_and_a_date_alone_are_keys() throws IOException {
         List<Column> key = List.of(
-                new Column("code", "code", Kind.OTHER, false, true, false, false, new BaseType("pg_catalog", "bpchar", false)),
+                new Column(
+                        "code",
+                        "code",
+                        Kind.OTHER,
+                        false,
+                        true,
+                        false,
+                        false,
+                        new BaseType("pg_catalog", "bpchar", false)),
                 new Column("way", "way", Kind.OTHER, false, true, false, false, new BaseType("public", "way", true)),
                 column("urgent", Kind.BOOLEAN));
         TableShape links = new TableShape(
-                "public.links", false, key.get(0), 0, false, key, false, key.stream().map(column -> new KeyPart(column, 0)).toList());
+                "public.links",
+                false,
+                key.get(0),
+                0,
+                false,
+                key,
+                false,
+                key.stream().map(column -> new KeyPart(column, 0)).toList());
         TableShape days = table(column("day", Kind.DATE), column("amount", Kind.INTEGER));
 
         assertThat(read("code,way,urgent\nde ,\"a\"\"b\",t\ndeu,mail,no\n", into(links, UNTOLD)))
                 .containsExactly("[\"de\", \"a\\\"b\", true]={}", "[\"deu\", \"mail\", false]={}");
-        assertThat(read("day,amount\n31 Jan 2026,5\n", into(days, UNTOLD))).containsExactly("2026-01-31={\"amount\":5}");
+        assertThat(read("day,amount\n31 Jan 2026,5\n", into(days, UNTOLD)))
+                .containsExactly("2026-01-31={\"amount\":5}");
     }
 
     @Test

@@ -44,9 +44,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CsvDialectsTest {
 
     private static final int SEEDS = Integer.getInteger("tests.seeds", 40);
-    private static final EntryDecoder DECODER = new EntryDecoder(KeyType.of(KeyFormat.LONG), ValueType.of(ValueFormat.JSON));
-    private static final List<String> PIECES =
-            List.of("a", "n", "N", "0", "ä😀", " ", "\\", "\\", "\"", ",", ";", "|", "\t", "\n", "\r", "-", "NULL", "NA");
+    private static final EntryDecoder DECODER =
+            new EntryDecoder(KeyType.of(KeyFormat.LONG), ValueType.of(ValueFormat.JSON));
+    private static final List<String> PIECES = List.of(
+            "a", "n", "N", "0", "ä😀", " ", "\\", "\\", "\"", ",", ";", "|", "\t", "\n", "\r", "-", "NULL", "NA");
     private static final CsvOptions PLAIN = into(Kind.BIGINT, null, Map.of());
     private static final CsvOptions ESCAPES = into(Kind.BIGINT, true, Map.of());
     private static final CsvOptions NO_ESCAPES = into(Kind.BIGINT, false, Map.of());
@@ -75,7 +76,10 @@ class CsvDialectsTest {
             int done = random.nextInt(table.size());
 
             assertThat(rows(entries)).as("seed %d", seed).isEqualTo(table);
-            assertThat(entries(file, new Position(entries.get(done).end(), entries.get(done).nextLine())))
+            assertThat(entries(
+                            file,
+                            new Position(
+                                    entries.get(done).end(), entries.get(done).nextLine())))
                     .as("seed %d", seed)
                     .isEqualTo(entries.subList(done + 1, entries.size()));
         }
@@ -102,7 +106,8 @@ class CsvDialectsTest {
         String content = "id,body,amount\n1,a\\\\b,1\n2,c,\\N\n";
 
         for (CsvOptions options : List.of(PLAIN, PLAIN.with(NullMarkers.named(List.of("\\N"))))) {
-            assertThatThrownBy(() -> file(content, options)).hasMessageContainingAll("line 2", "--escapes", "--no-escapes");
+            assertThatThrownBy(() -> file(content, options))
+                    .hasMessageContainingAll("line 2", "--escapes", "--no-escapes");
         }
         assertThat(bodies(content, ESCAPES)).startsWith("a\\b");
         assertThat(bodies(content, NO_ESCAPES)).startsWith("a\\\\b");
@@ -117,7 +122,8 @@ class CsvDialectsTest {
 
     @Test
     void quotes_that_the_header_does_not_explain_need_an_option() throws IOException {
-        for (Map.Entry<String, CsvOptions> file : Map.of("id,body\n", ESCAPES, "id,body\n--,----\n", PLAIN).entrySet()) {
+        for (Map.Entry<String, CsvOptions> file :
+                Map.of("id,body\n", ESCAPES, "id,body\n--,----\n", PLAIN).entrySet()) {
             String content = file.getKey() + "1,\"a\"\n";
 
             assertThatThrownBy(() -> read(content, file.getValue())).hasMessageContainingAll("--quotes", "--no-quotes");
@@ -171,7 +177,8 @@ class CsvDialectsTest {
 
         String named = ",id,body\nMazda,1,a\n";
         assertThatThrownBy(() -> read(named, PLAIN)).hasMessageContaining("--ignore-column ''");
-        assertThat(bodies(named, into(Kind.BIGINT, null, Map.of("", ColumnOptions.BY_OPTION)))).containsExactly("a");
+        assertThat(bodies(named, into(Kind.BIGINT, null, Map.of("", ColumnOptions.BY_OPTION))))
+                .containsExactly("a");
     }
 
     @ParameterizedTest
@@ -191,9 +198,11 @@ class CsvDialectsTest {
     void an_exported_entry_of_dashes_is_no_underline() throws IOException {
         CsvWriter writer = new CsvWriter(TimeColumns.NONE);
 
-        assertThat(read(writer.header() + writer.entry("---", "-----", EntryEnd.NEVER), KEY_AND_VALUE)).hasSize(1);
+        assertThat(read(writer.header() + writer.entry("---", "-----", EntryEnd.NEVER), KEY_AND_VALUE))
+                .hasSize(1);
         assertThat(read("key,value\n-,-\n", KEY_AND_VALUE)).hasSize(1);
-        assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE)).isEmpty();
+        assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE))
+                .isEmpty();
     }
 
     /** The first row is an ordinary one, which shows how the file writes text, NULL and the end of a line. */
@@ -211,16 +220,21 @@ class CsvDialectsTest {
     }
 
     private static @Nullable String text(Dialect dialect, Random random) {
-        String text = random.ints(random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining());
+        String text = random.ints(random.nextInt(6), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining());
         return random.nextInt(8) > 0 && dialect.canWrite(text) ? text : null;
     }
 
     private static CsvOptions into(Kind key, @Nullable Boolean escapes, Map<String, String> ignored) {
-        List<Column> columns =
-                List.of(column("id", key), column("title", Kind.TEXT), column("amount", Kind.BIGINT), column("body", Kind.TEXT));
+        List<Column> columns = List.of(
+                column("id", key),
+                column("title", Kind.TEXT),
+                column("amount", Kind.BIGINT),
+                column("body", Kind.TEXT));
         TableShape table = new TableShape("public.notes", false, columns.get(0), 0, false, columns);
-        ColumnOptions options =
-                new ColumnOptions(table, Map.of(), List.of(), false, Map.of(), ignored, new Spellings(null, null, null));
+        ColumnOptions options = new ColumnOptions(
+                table, Map.of(), List.of(), false, Map.of(), ignored, new Spellings(null, null, null));
         return new CsvOptions("key", "value", null, escapes, false, null, options);
     }
 
@@ -238,7 +252,9 @@ class CsvDialectsTest {
     }
 
     private List<String> bodies(String content, CsvOptions options) throws IOException {
-        return rows(read(content, options)).stream().map(row -> String.valueOf(row.body())).toList();
+        return rows(read(content, options)).stream()
+                .map(row -> String.valueOf(row.body()))
+                .toList();
     }
 
     /** @throws IllegalArgumentException at the first row that is refused */

@@ -23,7 +23,11 @@ enum Dialect {
     private static final List<String> NAMES = List.of("id", "title", "amount", "body");
     private static final int WIDTH = 30;
 
-    record Row(long id, @Nullable String title, @Nullable Long amount, @Nullable String body) {
+    record Row(
+            long id,
+            @Nullable String title,
+            @Nullable Long amount,
+            @Nullable String body) {
 
         List<@Nullable Object> cells() {
             return Arrays.asList(id, title, amount, body);
@@ -67,7 +71,8 @@ enum Dialect {
         String text = Objects.toString(value, "NULL");
         String quoted = '"' + text.replace("\"", "\"\"") + '"';
         return switch (this) {
-            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> value == null ? "\\N" : escaped(value, separator, end);
+            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED ->
+                value == null ? "\\N" : escaped(value, separator, end);
             case R -> value instanceof Long number ? shortest(number, separator) : value == null ? "NA" : quoted;
             case PANDAS -> value == null ? "" : text.matches("(?s).*[\"\r\n" + separator + "].*") ? quoted : text;
             case SQLCMD -> {
@@ -80,7 +85,8 @@ enum Dialect {
 
     private String escaped(Object value, String separator, String end) {
         boolean enclosed = this == MYSQL_ENCLOSED || (this == MYSQL_OPTIONALLY_ENCLOSED && value instanceof String);
-        String text = value.toString().replaceAll("[\\\\" + (enclosed ? "\"" : separator) + end.charAt(0) + "]", "\\\\$0");
+        String text =
+                value.toString().replaceAll("[\\\\" + (enclosed ? "\"" : separator) + end.charAt(0) + "]", "\\\\$0");
         return enclosed ? '"' + text + '"' : text;
     }
 

@@ -63,7 +63,8 @@ class MongoImportTest {
                 CREATE TABLE orders (id text PRIMARY KEY, note text, count bigint, day date, local timestamp,
                     token uuid, cost money, lines order_line[], grid int[]);
                 GRANT SELECT, INSERT, UPDATE, DELETE ON one_key, key_parts, orders TO throughline""");
-        Path settings = Files.writeString(folder.resolve("throughline.yaml"), """
+        Path settings = Files.writeString(
+                folder.resolve("throughline.yaml"), """
                 members: 1
                 durability: single
                 database: {name: shop, password-file: '%1$s'}
@@ -79,7 +80,8 @@ class MongoImportTest {
                 hazelcast:
                   cluster-name: mongo
                   network: {join: {tcp-ip: {enabled: true, member-list: ['127.0.0.1:%d']}}}
-                """.formatted(member.getCluster().getLocalMember().getAddress().getPort()));
+                """.formatted(
+                        member.getCluster().getLocalMember().getAddress().getPort()));
     }
 
     @AfterAll
@@ -97,7 +99,8 @@ class MongoImportTest {
 
     @Test
     void wrappers_are_found_at_any_depth_and_an_export_comes_back_unchanged() throws IOException {
-        String row = "SELECT concat_ws(' | ', note, day, grid, to_json(lines)) FROM orders WHERE id = '64b7f0c2a1d3e4f5a6b7c8d9'";
+        String row =
+                "SELECT concat_ws(' | ', note, day, grid, to_json(lines)) FROM orders WHERE id = '64b7f0c2a1d3e4f5a6b7c8d9'";
         String document = """
                 {"_id":{"$oid":"64b7f0c2a1d3e4f5a6b7c8d9"},"__v":0,"day":{"$date":"2026-01-31T00:00:00Z"},\
                 "note":{"$ref": [{"$date":"2026-01-31T13:30:00+0100"}, {"$numberInt":"7"}, 1.50 , true ]},\
@@ -107,7 +110,8 @@ class MongoImportTest {
                 {"$ref": ["2026-01-31T12:30:00.000Z", 7, 1.50 , true ]} | 2026-01-31 | {{1},{1000000}} | \
                 [{"item":"tea","count":2,"extra":{"$minKey":1}}]""";
 
-        Result result = importLines("orders --key-column _id --ignore-column __v --ignore-column nte", List.of(document));
+        Result result =
+                importLines("orders --key-column _id --ignore-column __v --ignore-column nte", List.of(document));
 
         assertThat(result.expect(ExitCode.DONE).err()).contains("'__v' was left out", "nte had no effect");
         assertThat(server.one(DATABASE, row)).isEqualTo(expected);
@@ -158,17 +162,21 @@ class MongoImportTest {
 
     /** @param table each row has a field or a whole line, and a part of its error */
     private void assertRefused(String table) throws IOException {
-        List<String[]> cases = table.lines().map(line -> line.split(" +\\| ", 2)).toList();
+        List<String[]> cases =
+                table.lines().map(line -> line.split(" +\\| ", 2)).toList();
         List<String> lines = cases.stream()
                 .map(each -> each[0].startsWith("\"") ? "{\"_id\":\"refused\"," + each[0] + "}" : each[0])
                 .toList();
 
-        String said = importLines("orders --key-column _id --skip-bad", lines).expect(ExitCode.BAD_INPUT).err();
+        String said = importLines("orders --key-column _id --skip-bad", lines)
+                .expect(ExitCode.BAD_INPUT)
+                .err();
 
         for (int index = 0; index < cases.size(); index++) {
             assertThat(said).containsPattern("line " + (index + 1) + "\\b.*\\Q" + cases.get(index)[1] + "\\E");
         }
-        assertThat(server.one(DATABASE, "SELECT count(*) FROM orders WHERE id = 'refused'")).isEqualTo("0");
+        assertThat(server.one(DATABASE, "SELECT count(*) FROM orders WHERE id = 'refused'"))
+                .isEqualTo("0");
     }
 
     /** Returns the types of the columns c0, c1 and so on, of which the first are the key. */
@@ -178,8 +186,11 @@ class MongoImportTest {
         types.addAll(0, key);
         server.execute(
                 DATABASE,
-                "CREATE TABLE " + table + " (" + each(types, index -> "c" + index + " " + types.get(index).sql())
-                        + ", PRIMARY KEY (" + each(key, index -> "c" + index) + "))");
+                "CREATE TABLE " + table + " ("
+                        + each(
+                                types,
+                                index -> "c" + index + " " + types.get(index).sql()) + ", PRIMARY KEY ("
+                        + each(key, index -> "c" + index) + "))");
         return types;
     }
 
@@ -190,7 +201,11 @@ class MongoImportTest {
             Function<Value, String> form = FORMS.get(number % FORMS.size());
             List<Value> row = types.stream().map(type -> type.values().get()).toList();
             lines.add("{" + each(row, index -> "\"c" + index + "\":" + form.apply(row.get(index))) + "}");
-            meant.add("(" + each(row, index -> "CAST(" + row.get(index).sql() + " AS " + types.get(index).sql() + ")") + ")");
+            meant.add("("
+                    + each(
+                            row,
+                            index -> "CAST(" + row.get(index).sql() + " AS "
+                                    + types.get(index).sql() + ")") + ")");
         }
 
         Result result = importLines(table + " --all-columns --time-zone " + MongoValues.ZONE, lines);
@@ -202,7 +217,8 @@ class MongoImportTest {
     }
 
     private List<String> rows(String source) {
-        return List.of(server.one(DATABASE, "SELECT string_agg(each::text, '~') FROM " + source + " AS each").split("~", -1));
+        return List.of(server.one(DATABASE, "SELECT string_agg(each::text, '~') FROM " + source + " AS each")
+                .split("~", -1));
     }
 
     private static String each(List<?> columns, IntFunction<String> text) {
@@ -210,7 +226,8 @@ class MongoImportTest {
     }
 
     private Result importLines(String mapAndOptions, List<String> lines) throws IOException {
-        return grid("import " + mapAndOptions + " " + Files.write(Files.createTempFile(folder, "mongo", ".json"), lines));
+        return grid(
+                "import " + mapAndOptions + " " + Files.write(Files.createTempFile(folder, "mongo", ".json"), lines));
     }
 
     private Result grid(String command) {

@@ -47,12 +47,15 @@ record MongoValues(Random random) {
 
     /** @param far whether years may be before 1 and after 9999, which no key may be */
     List<Type> timeTypes(boolean far) {
-        Supplier<Long> millis = () -> far ? random.nextLong(-YEAR_10000 / 2, 2 * YEAR_10000) : random.nextLong(YEAR_10000 / 2);
+        Supplier<Long> millis =
+                () -> far ? random.nextLong(-YEAR_10000 / 2, 2 * YEAR_10000) : random.nextLong(YEAR_10000 / 2);
         String local = "? AT TIME ZONE '" + ZONE + "'";
         return List.of(
                 new Type("timestamptz", () -> date(millis.get())),
                 new Type("timestamp", () -> date(millis.get()).meaning(local)),
-                new Type("date", () -> date(millis.get() / DAY * DAY - 9 * 3_600_000).meaning(local)));
+                new Type(
+                        "date",
+                        () -> date(millis.get() / DAY * DAY - 9 * 3_600_000).meaning(local)));
     }
 
     List<Type> columnTypes() {
@@ -83,7 +86,8 @@ record MongoValues(Random random) {
     }
 
     private Value array(Type element) {
-        List<Value> values = Stream.generate(() -> orNull(element)).limit(random.nextInt(4)).toList();
+        List<Value> values =
+                Stream.generate(() -> orNull(element)).limit(random.nextInt(4)).toList();
         return new Value(
                 list(values, Value::canonical, ","),
                 list(values, Value::relaxed, ","),
@@ -111,7 +115,9 @@ record MongoValues(Random random) {
 
     private Value anyDouble() {
         return random.nextInt(4) == 0
-                ? alwaysWrapped("$numberDouble", List.of("NaN", "Infinity", "-Infinity", "-0.0").get(random.nextInt(4)))
+                ? alwaysWrapped(
+                        "$numberDouble",
+                        List.of("NaN", "Infinity", "-Infinity", "-0.0").get(random.nextInt(4)))
                 : number("$numberDouble", Math.scalb(random.nextGaussian(), random.nextInt(-900, 900)));
     }
 

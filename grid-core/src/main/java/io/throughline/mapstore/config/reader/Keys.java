@@ -339,13 +339,12 @@ final class Keys {
             OutsideWrites.AFTER_TTL,
             "When members notice [a change that was not made through them](../guides/sql.md#seeing-changes-at-once)."));
 
-    static final Text KEY_COLUMN = MAP.add(new Text(
-            "key-column",
-            null,
-            Form.of(
-                    "[^,\\x00-\\x1f]{1,63}",
-                    "the name of one column, or a list such as [user_id, channel]"),
-            "With `table`: the column of the keys, or a list of the columns of a unique index. The default is the primary key."));
+    static final Text KEY_COLUMN = MAP.add(
+            new Text(
+                    "key-column",
+                    null,
+                    Form.of("[^,\\x00-\\x1f]{1,63}", "the name of one column, or a list such as [user_id, channel]"),
+                    "With `table`: the column of the keys, or a list of the columns of a unique index. The default is the primary key."));
     static final Text TABLE_SHARD = MAP.add(new Text(
             "shard",
             null,

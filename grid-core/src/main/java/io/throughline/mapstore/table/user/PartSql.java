@@ -40,12 +40,15 @@ record PartSql(String table, Column column) {
     /** As {@link #parsed}, but an unknown label is null. It then matches no row, and does not fail the other keys of its statement. */
     String sought(String text) {
         return column.type().isEnum()
-                ? "(SELECT enum_range(%1$s))[array_position((SELECT enum_range(%1$s)::text[]), %2$s)]".formatted(typedNull(), text)
+                ? "(SELECT enum_range(%1$s))[array_position((SELECT enum_range(%1$s)::text[]), %2$s)]"
+                        .formatted(typedNull(), text)
                 : parsed(text);
     }
 
     String typedNull() {
-        return column.type().isEnum() ? withoutDomain("(NULL::" + table + ")." + column.quotedName()) : "NULL::" + type();
+        return column.type().isEnum()
+                ? withoutDomain("(NULL::" + table + ")." + column.quotedName())
+                : "NULL::" + type();
     }
 
     /** A domain of an enum has no operators. A CASE without ELSE has the base type, and the planner removes it again. */

@@ -25,7 +25,8 @@ record SpeltColumns(List<PartSql> parts) implements KeySql {
     /** Unlike a cast to text, JSON prints a date in the same way with any DateStyle. */
     @Override
     public String sent() {
-        String array = parts.stream().map(PartSql::printed).collect(Collectors.joining(", ", "jsonb_build_array(", ")"));
+        String array =
+                parts.stream().map(PartSql::printed).collect(Collectors.joining(", ", "jsonb_build_array(", ")"));
         return parts.size() == 1 ? "(" + array + " ->> 0)" : array + "::text";
     }
 
@@ -42,7 +43,8 @@ record SpeltColumns(List<PartSql> parts) implements KeySql {
 
     private List<String> converted(String key, BiFunction<PartSql, String, String> conversion) {
         return IntStream.range(0, parts.size())
-                .mapToObj(index -> conversion.apply(parts.get(index), parts.size() == 1 ? key : "(" + key + "::jsonb ->> " + index + ")"))
+                .mapToObj(index -> conversion.apply(
+                        parts.get(index), parts.size() == 1 ? key : "(" + key + "::jsonb ->> " + index + ")"))
                 .toList();
     }
 
@@ -62,9 +64,8 @@ record SpeltColumns(List<PartSql> parts) implements KeySql {
     }
 
     private String joinsSource() {
-        List<String> nulls = parts.stream()
-                .map(part -> "(SELECT " + part.typedNull() + ")")
-                .toList();
+        List<String> nulls =
+                parts.stream().map(part -> "(SELECT " + part.typedNull() + ")").toList();
         return "(" + is("source.key") + " OR " + equal(nulls) + ")";
     }
 

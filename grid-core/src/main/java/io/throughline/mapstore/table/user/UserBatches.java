@@ -57,7 +57,7 @@ final class UserBatches implements Table.Batches, ComputedRows {
                 .collect(Collectors.groupingBy(
                         row -> BoundArrays.fieldsOf(row).columns(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((columns, alike) -> sql.then(
-                        BoundArrays.bind(layout, alike, arrays -> statements.merge(arrays, columns, condition)))
+                                BoundArrays.bind(layout, alike, arrays -> statements.merge(arrays, columns, condition)))
                         .then(statements.generatedKeys().checkPuts(alike, condition)));
         return sql;
     }

@@ -39,7 +39,10 @@ record UserConditions(UserLayout layout, UserStatements statements) {
                 .forEach((form, alike) -> sql.then(
                                 BoundArrays.bind(layout, alike, arrays -> check(arrays.keys(), arrays.expected())))
                         .then(BoundArrays.bind(layout, alike, arrays -> write(arrays, form)))
-                        .then(form.deletes() ? Sql.of() : statements.generatedKeys().checkPuts(alike, UNCHANGED)));
+                        .then(
+                                form.deletes()
+                                        ? Sql.of()
+                                        : statements.generatedKeys().checkPuts(alike, UNCHANGED)));
         return sql.then(changed(rows));
     }
 

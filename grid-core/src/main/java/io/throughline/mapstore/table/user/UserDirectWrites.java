@@ -69,9 +69,10 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
                         .then(statements.generatedKeys().checkPutIfAbsent(rows));
             case REPLACE ->
                 rememberIfReturned(
-                        rows,
-                        bind(rows, arrays -> statements.replace(arrays, columns))
-                                .with(Objects.requireNonNull(first.expected()).column()))
+                                rows,
+                                bind(rows, arrays -> statements.replace(arrays, columns))
+                                        .with(Objects.requireNonNull(first.expected())
+                                                .column()))
                         .then(statements.generatedKeys().refuseIfNoted());
         };
     }

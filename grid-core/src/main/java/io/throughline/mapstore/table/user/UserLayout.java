@@ -21,7 +21,9 @@ record UserLayout(TableShape shape, KeyType keyType) {
 
     KeySql key() {
         return shape.hasSpeltKey()
-                ? new SpeltColumns(shape.keyColumns().stream().map(column -> new PartSql(shape.name(), column)).toList())
+                ? new SpeltColumns(shape.keyColumns().stream()
+                        .map(column -> new PartSql(shape.name(), column))
+                        .toList())
                 : new OneColumn(TargetColumns.column(shape.key()));
     }
 
@@ -45,7 +47,9 @@ record UserLayout(TableShape shape, KeyType keyType) {
 
     /** A column with a unique index may hold nulls. */
     String hasKey() {
-        return shape.keyColumns().stream().map(column -> TargetColumns.column(column) + " IS NOT NULL").collect(Collectors.joining(" AND "));
+        return shape.keyColumns().stream()
+                .map(column -> TargetColumns.column(column) + " IS NOT NULL")
+                .collect(Collectors.joining(" AND "));
     }
 
     /** Returns the FROM and WHERE clauses for all entries. */

@@ -148,7 +148,8 @@ final class UserStatements {
     private String values(List<Column> columns) {
         String key = insertsKeys ? "source.key" : "throughline.refuse_new_key(source.key)";
         return Stream.concat(
-                        withoutGenerated(layout.key().columnsOf(key)), columns.stream().map(UserStatements::newValue))
+                        withoutGenerated(layout.key().columnsOf(key)),
+                        columns.stream().map(UserStatements::newValue))
                 .collect(Collectors.joining(", "));
     }
 

@@ -148,7 +148,10 @@ final class ShardLoad implements Runnable {
     private int loadPages(String since, UnusableKeys unusable) throws Exception {
         List<StoredKey> keys = query(connection -> table.pages().keys(connection, page, end(), since));
         int loaded = owners.load(
-                keys.stream().filter(stored -> !stored.key().isOnlyDigest() && !unusable.leavesOut(stored.key()::toObject)).toList(), share);
+                keys.stream()
+                        .filter(stored -> !stored.key().isOnlyDigest() && !unusable.leavesOut(stored.key()::toObject))
+                        .toList(),
+                share);
         List<StoredKey> digests =
                 keys.stream().filter(stored -> stored.key().isOnlyDigest()).toList();
         for (int first = 0; first < digests.size() && !memory.isFull(); first += LONG_KEYS_EACH) {

@@ -63,7 +63,18 @@ class ChangeFeedTest {
             + "  watched: {value-format: text, outside-writes: seen-at-once}\n"
             + "  'carts-*': {key-format: any, value-format: text, schema: carts, " + KEPT + "}\n"
             + Shop.map("preloaded", KEPT, "initial-load: all")
-            + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden", "visits", "stays", "days", "countries", "settings")
+            + Stream.of(
+                            "parents",
+                            "children",
+                            "parts",
+                            "emptied",
+                            "switched",
+                            "hidden",
+                            "visits",
+                            "stays",
+                            "days",
+                            "countries",
+                            "settings")
                     .map(table -> Shop.map(table, KEPT))
                     .collect(Collectors.joining());
 
@@ -181,7 +192,8 @@ class ChangeFeedTest {
 
     @Test
     void a_delete_is_seen_although_postgresql_pads_and_abbreviates_its_key() {
-        Map<String, String> keys = Map.of("days", "2026-02-03", "countries", "de", "settings", CompositeKey.of("mail", true, "de"));
+        Map<String, String> keys =
+                Map.of("days", "2026-02-03", "countries", "de", "settings", CompositeKey.of("mail", true, "de"));
         keys.forEach((map, key) -> member.getMap(map).set(key, Shop.json("{}")));
         keys.forEach((map, key) -> awaitKept(member.getMap(map), key));
 

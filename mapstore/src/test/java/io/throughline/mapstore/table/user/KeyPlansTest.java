@@ -84,8 +84,13 @@ class KeyPlansTest {
             CREATE INDEX ON shop.lines (line) | INSERT INTO shop.lines VALUES (-1, 1), (-1, 2), (-2, 1); ANALYZE shop.lines
             """)
     void a_batch_of_100_keys_reads_about_100_rows_of_200_000(String index, String statistics) throws SQLException {
-        assertPlansHold("lines", "n / 20000, n % 20000 FROM generate_series(0, 199999) AS n",
-                number -> "[%d, %d]".formatted(number % 10, number * 199), TABLE, index, statistics);
+        assertPlansHold(
+                "lines",
+                "n / 20000, n % 20000 FROM generate_series(0, 199999) AS n",
+                number -> "[%d, %d]".formatted(number % 10, number * 199),
+                TABLE,
+                index,
+                statistics);
     }
 
     @ParameterizedTest
@@ -94,11 +99,15 @@ class KeyPlansTest {
             codes | n                  | #
             """)
     void so_does_a_batch_with_enums_booleans_or_padded_texts(String table, String row, String key) throws SQLException {
-        assertPlansHold(table, row + " FROM generate_series(0, 9999) AS n",
-                number -> key.replace("#", Integer.toString(number * 99)), SPELT_TABLES);
+        assertPlansHold(
+                table,
+                row + " FROM generate_series(0, 9999) AS n",
+                number -> key.replace("#", Integer.toString(number * 99)),
+                SPELT_TABLES);
     }
 
-    private void assertPlansHold(String table, String rows, IntFunction<String> key, String... setup) throws SQLException {
+    private void assertPlansHold(String table, String rows, IntFunction<String> key, String... setup)
+            throws SQLException {
         List<String> statements = Objects.requireNonNull(statementsByTable.get(table));
         for (HandMadeServer server : servers) {
             server.execute("postgres", "DROP SCHEMA IF EXISTS shop CASCADE", "CREATE SCHEMA shop");
@@ -110,9 +119,7 @@ class KeyPlansTest {
                     session.execute("PREPARE p%d (text[], text[]) AS %s".formatted(each, statements.get(each)));
                     session.execute("EXECUTE p%d ('{}', '{}')".formatted(each));
                 }
-                server.execute(
-                        "postgres",
-                        "INSERT INTO shop." + table + " SELECT " + rows);
+                server.execute("postgres", "INSERT INTO shop." + table + " SELECT " + rows);
                 connection.setAutoCommit(false);
                 assertReadLittle(session, statements, key);
                 connection.rollback();
@@ -120,7 +127,8 @@ class KeyPlansTest {
         }
     }
 
-    private static void assertReadLittle(Statement session, List<String> statements, IntFunction<String> key) throws SQLException {
+    private static void assertReadLittle(Statement session, List<String> statements, IntFunction<String> key)
+            throws SQLException {
         String keys = IntStream.range(0, KEYS)
                 .mapToObj(number -> "'" + key.apply(number) + "'")
                 .collect(joining(", "));

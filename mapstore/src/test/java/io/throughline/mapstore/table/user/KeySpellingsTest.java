@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KeySpellingsTest {
 
-    private static final String MAPS = Shop.map("readings") + Shop.map("links", "key-column: [channel, urgent, country]")
+    private static final String MAPS = Shop.map("readings")
+            + Shop.map("links", "key-column: [channel, urgent, country]")
             + Shop.map("channels") + Shop.map("countries") + Shop.map("days") + Shop.map("flags") + Shop.map("times")
             + "whole-map-calls: stored\n";
 
@@ -94,12 +95,15 @@ class KeySpellingsTest {
         assertThat(map.iterator(1)).toIterable().extracting(Map.Entry::getKey).containsExactlyInAnyOrder(first, second);
         assertThat(exported(name, new Table.Range(first, second))).containsExactly(second);
         map.clear();
-        assertThat(shop.query("SELECT 1 FROM shop." + name + " WHERE amount > 0")).isEmpty();
+        assertThat(shop.query("SELECT 1 FROM shop." + name + " WHERE amount > 0"))
+                .isEmpty();
     }
 
     private List<String> exported(String name, Table.Range range) throws SQLException, InterruptedException {
         GridDatabase database = shop.database();
-        Table table = new UserTable(UserTables.lookUp(database.config(database.yaml() + MAPS)).map(name).orElseThrow());
+        Table table = new UserTable(UserTables.lookUp(database.config(database.yaml() + MAPS))
+                .map(name)
+                .orElseThrow());
         List<String> keys = new ArrayList<>();
         try (Connection connection = database.connect(Shop.SHARD)) {
             table.export().read(connection, range, new Table.Export.EntryConsumer() {
