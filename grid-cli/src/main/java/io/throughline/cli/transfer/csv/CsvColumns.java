@@ -70,8 +70,12 @@ final class CsvColumns {
                 new NumberText(spellings.decimalMark(), likePostgres),
                 new TimeText(spellings.dateOrder(), spellings.zone()));
         this.mayBeExport = names.size() == 2 && isSame(names.get(1).text(), "value");
-        this.keyParts =
-                CsvKeyParts.areNeeded(keys.size(), options.table()) ? new CsvKeyParts(keys, options, cells) : null;
+        this.keyParts = CsvKeyParts.areNeeded(keys.size(), options.table())
+                ? new CsvKeyParts(
+                        keys,
+                        options,
+                        new CellText(cells.numbers(), cells.times().forKeys()))
+                : null;
         for (int place = 0; place < names.size(); place++) {
             add(place, names.get(place).text(), keys.contains(place));
         }

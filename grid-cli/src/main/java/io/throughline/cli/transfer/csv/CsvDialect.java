@@ -32,7 +32,10 @@ record CsvDialect(
     static CsvDialect of(Line header, @Nullable Line below, char separator, CsvOptions options) {
         boolean escaped = Boolean.TRUE.equals(options.escapes());
         String first = below == null ? "" : below.text();
-        SqlcmdLayout sqlcmd = escaped ? null : SqlcmdLayout.of(header.text(), first, separator);
+        // Exports up to 0.4.0 have no quotes around an entry of dashes.
+        boolean mayBeExport =
+                options.quotes() == null && (header.text() + header.terminator()).equals(CsvWriter.HEADER);
+        SqlcmdLayout sqlcmd = escaped || mayBeExport ? null : SqlcmdLayout.of(header.text(), first, separator);
         Boolean told = options.quotes();
         Quotes quotes = sqlcmd == null ? Quotes.ENCLOSE : Quotes.UNKNOWN;
         if (told != null) {

@@ -44,6 +44,7 @@ public final class CsvReader implements EntryReader {
     private NullMarkers nulls;
     private boolean surveysOnly;
     private boolean rowMayBeEscaped;
+    private boolean afterBlankLine;
     private boolean saidBackslash;
     private boolean saidDashes;
     private boolean saidKeyMarker;
@@ -101,6 +102,7 @@ public final class CsvReader implements EntryReader {
     public @Nullable Parsed read() throws IOException {
         for (Line first = lines.read(); first != null; first = lines.read()) {
             Parsed parsed = record(first);
+            afterBlankLine = first.text().isBlank();
             if (parsed instanceof Parsed.Entry && !saidBackslash) {
                 backslashes.warning().ifPresent(warning -> {
                     say.accept(warning);
@@ -117,7 +119,7 @@ public final class CsvReader implements EntryReader {
     /** Null if it holds no entry. */
     private @Nullable Parsed record(Line first) throws IOException {
         SqlcmdLayout sqlcmd = dialect.sqlcmd();
-        if (sqlcmd != null && sqlcmd.isDecoration(first.text())) {
+        if (sqlcmd != null && sqlcmd.isDecoration(first.text(), afterBlankLine)) {
             sayDashes(first);
             return null;
         }
@@ -235,6 +237,10 @@ public final class CsvReader implements EntryReader {
                     first,
                     last,
                     "the header comes again; remove it, or put quotes around its key alone if it is an entry");
+        }
+        if (exported && first.number() == 2 && first.text().equals("---,-----")) {
+            say.accept("line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
+                    + " '---' from the map, and pass --no-quotes --restart");
         }
         CsvField key = record.fields().get(header.key());
         String keyText = header.padding().key(key);

@@ -15,7 +15,7 @@ final class EscapeSurvey {
 
     static final String ADVICE =
             "Pass --escapes if MySQL or PostgreSQL's COPY wrote the file with escapes (and --quotes"
-                    + " if quotes enclose its fields), or --no-escapes if backslashes stand for themselves";
+                    + " if quotes enclose its fields), or --no-escapes if backslashes stand for themselves, as in Throughline's exports";
 
     private static final Pattern UNESCAPED_QUOTE = Pattern.compile("(?<!\\\\)\"");
 

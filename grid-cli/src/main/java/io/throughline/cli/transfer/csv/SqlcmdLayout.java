@@ -37,9 +37,11 @@ record SqlcmdLayout(String dashes, char separator, List<Integer> widths, boolean
     }
 
     /** Whether the line is the dashes or the count, and so no row. */
-    boolean isDecoration(String line) {
+    boolean isDecoration(String line, boolean afterBlankLine) {
         return line.equals(dashes)
-                || (widths.size() > 1 ? TRANSLATED_COUNT : COUNT).matcher(line).matches();
+                || (widths.size() > 1 && afterBlankLine ? TRANSLATED_COUNT : COUNT)
+                        .matcher(line)
+                        .matches();
     }
 
     /** @param enclosed whether the query has put quotes around its text */

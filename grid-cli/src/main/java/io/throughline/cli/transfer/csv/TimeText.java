@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Rewrites the dates and times of a CSV file's columns in ISO 8601. It puts the year first, and {@link ExpiryText} reads the result.
  * The methods throw a {@link DateTimeException} for a text that is no time or could mean two.
  */
-record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
+record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone, boolean ofKey) {
 
     private static final String CLOCK = " \\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?";
     private static final String OFFSET = "[+-]\\d\\d(:?\\d\\d(:\\d\\d)?)?";
@@ -39,6 +39,10 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
     /** Matches what PostgreSQL writes outside the years 1 to 9999. */
     private static Pattern beyondIso(String time) {
         return Pattern.compile("-?infinity|\\d{4}-\\d\\d-\\d\\d" + time + " BC|\\d{5,7}-\\d\\d-\\d\\d" + time);
+    }
+
+    TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
+        this(order, zone, false);
     }
 
     String date(String text) {
@@ -83,6 +87,10 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
         return ExpiryText.YEAR_FIRST.matcher(with24Hours("2000-01-01 " + ExpiryText.normalized(time)));
     }
 
+    TimeText forKeys() {
+        return new TimeText(order, zone, true);
+    }
+
     /** For a column without a time zone. */
     String localTimestamp(String text) {
         if (FAR_LOCAL_TIMESTAMP.matcher(text).matches()) {
@@ -95,6 +103,9 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
         if (zone == null) {
             throw new DateTimeException(
                     "it has a time zone, and the column has none. Name the zone of the column with --time-zone");
+        }
+        if (ofKey) {
+            KeyTimes.requireDistinct(ExpiryText.withOffset(time, zone).toInstant(), zone);
         }
         return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
                 ExpiryText.withOffset(time, zone).atZoneSameInstant(zone));

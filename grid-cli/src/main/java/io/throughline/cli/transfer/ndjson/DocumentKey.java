@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
+import io.throughline.cli.transfer.csv.KeyTimes;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -41,6 +42,9 @@ record DocumentKey(String text, String kind) {
                     return new DocumentKey(number.whole(), number.kind());
                 }
             } else if (value != null && value.canBeKey()) {
+                if (column == Kind.TIMESTAMP && zone != null && value instanceof BsonValue.Moment moment) {
+                    KeyTimes.requireDistinct(moment.instant(), zone);
+                }
                 return new DocumentKey(value.text(new SqlType.Plain(column), zone), value.kind());
             }
         } catch (IllegalArgumentException e) {

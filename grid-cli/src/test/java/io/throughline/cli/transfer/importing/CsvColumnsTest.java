@@ -30,6 +30,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,18 @@ class CsvColumnsTest {
                 .containsExactly("[\"de\", \"a\\\"b\", true]={}", "[\"deu\", \"mail\", false]={}");
         assertThat(read("day,amount\n31 Jan 2026,5\n", into(days, UNTOLD)))
                 .containsExactly("2026-01-31={\"amount\":5}");
+    }
+
+    @Test
+    void two_instants_never_become_one_local_key() throws IOException {
+        CsvOptions berlin = into(
+                table(column("at", Kind.TIMESTAMP), column("seen", Kind.TIMESTAMP)),
+                new Spellings(null, null, ZoneId.of("Europe/Berlin")));
+
+        assertThatThrownBy(() -> read("at,seen\n2026-10-25T00:30:00Z,\n", berlin))
+                .hasMessageContaining("occurs twice");
+        assertThat(read("at,seen\n2026-10-25T02:30:00Z,2026-10-25T00:30:00Z\n2026-10-25 02:30:00,\n", berlin))
+                .hasSize(2);
     }
 
     @Test

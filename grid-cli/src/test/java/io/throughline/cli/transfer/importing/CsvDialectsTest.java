@@ -201,8 +201,12 @@ class CsvDialectsTest {
         assertThat(read(writer.header() + writer.entry("---", "-----", EntryEnd.NEVER), KEY_AND_VALUE))
                 .hasSize(1);
         assertThat(read("key,value\n-,-\n", KEY_AND_VALUE)).hasSize(1);
-        assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE))
+        assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE.withQuotes(false)))
                 .isEmpty();
+        assertThat(read("key,value\n---,-----\na,NULL\nb,\"x,y\"\n", KEY_AND_VALUE))
+                .hasSize(3);
+        assertThatThrownBy(() -> read("id,body\n--,----\n1,Tea\n(2 bags)\n", PLAIN))
+                .hasMessageContaining("line break");
     }
 
     /** The first row is an ordinary one, which shows how the file writes text, NULL and the end of a line. */
