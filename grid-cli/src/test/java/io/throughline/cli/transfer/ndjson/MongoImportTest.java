@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.terminal.ExitCode;
-import io.throughline.cli.transfer.ndjson.MongoValues.Type;
+import io.throughline.cli.transfer.ndjson.MongoValues.SampledType;
 import io.throughline.cli.transfer.ndjson.MongoValues.Value;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.Throughline;
@@ -41,8 +41,8 @@ class MongoImportTest {
     private final MongoValues values = new MongoValues(random);
     private final HandMadeServer server = HandMadeServer.start();
     private final Path folder = Files.createDirectory(server.passwordFile().resolveSibling("settings"));
-    private final List<Type> withOneKey;
-    private final List<Type> withKeyParts;
+    private final List<SampledType> withOneKey;
+    private final List<SampledType> withKeyParts;
     private final HazelcastInstance member;
 
     MongoImportTest() throws IOException {
@@ -52,10 +52,10 @@ class MongoImportTest {
                 "CREATE ROLE throughline" + login,
                 "CREATE ROLE throughline_owner" + login,
                 "CREATE DATABASE shop OWNER throughline_owner");
-        List<Type> keys = new ArrayList<>(values.keyTypes());
+        List<SampledType> keys = new ArrayList<>(values.keyTypes());
         keys.addAll(values.timeTypes(false));
         withOneKey = randomTable("one_key", List.of(keys.get(random.nextInt(keys.size()))));
-        keys.add(new Type("boolean", () -> new Value("true", "true")));
+        keys.add(new SampledType("boolean", () -> new Value("true", "true")));
         Collections.shuffle(keys, random);
         withKeyParts = randomTable("key_parts", keys);
         server.execute(DATABASE, """
@@ -180,8 +180,8 @@ class MongoImportTest {
     }
 
     /** Returns the types of the columns c0, c1 and so on, of which the first are the key. */
-    private List<Type> randomTable(String table, List<Type> key) {
-        List<Type> types = new ArrayList<>(values.columnTypes());
+    private List<SampledType> randomTable(String table, List<SampledType> key) {
+        List<SampledType> types = new ArrayList<>(values.columnTypes());
         Collections.shuffle(types, random);
         types.addAll(0, key);
         server.execute(
@@ -194,7 +194,7 @@ class MongoImportTest {
         return types;
     }
 
-    private void assertRandomRowsArrive(String table, List<Type> types) throws IOException {
+    private void assertRandomRowsArrive(String table, List<SampledType> types) throws IOException {
         List<String> lines = new ArrayList<>();
         List<String> meant = new ArrayList<>();
         for (int number = 0; number < 90; number++) {

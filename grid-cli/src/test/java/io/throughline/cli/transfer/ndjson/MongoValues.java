@@ -35,57 +35,58 @@ record MongoValues(Random random) {
         }
     }
 
-    record Type(String sql, Supplier<Value> values) {}
+    record SampledType(String sql, Supplier<Value> values) {}
 
-    List<Type> keyTypes() {
+    List<SampledType> keyTypes() {
         return List.of(
-                new Type("text", this::objectId),
-                new Type("bigint", () -> number("$numberLong", random.nextLong())),
-                new Type("int", () -> number("$numberDouble", (double) random.nextInt())),
-                new Type("uuid", () -> binary(16, "04")));
+                new SampledType("text", this::objectId),
+                new SampledType("bigint", () -> number("$numberLong", random.nextLong())),
+                new SampledType("int", () -> number("$numberDouble", (double) random.nextInt())),
+                new SampledType("uuid", () -> binary(16, "04")));
     }
 
     /** @param far whether years may be before 1 and after 9999, which no key may be */
-    List<Type> timeTypes(boolean far) {
+    List<SampledType> timeTypes(boolean far) {
         Supplier<Long> millis =
                 () -> far ? random.nextLong(-YEAR_10000 / 2, 2 * YEAR_10000) : random.nextLong(YEAR_10000 / 2);
         String local = "? AT TIME ZONE '" + ZONE + "'";
         return List.of(
-                new Type("timestamptz", () -> date(millis.get())),
-                new Type("timestamp", () -> date(millis.get()).meaning(local)),
-                new Type(
+                new SampledType("timestamptz", () -> date(millis.get())),
+                new SampledType("timestamp", () -> date(millis.get()).meaning(local)),
+                new SampledType(
                         "date",
                         () -> date(millis.get() / DAY * DAY - 9 * 3_600_000).meaning(local)));
     }
 
-    List<Type> columnTypes() {
-        List<Type> types = new ArrayList<>(keyTypes());
+    List<SampledType> columnTypes() {
+        List<SampledType> types = new ArrayList<>(keyTypes());
         types.addAll(timeTypes(true));
         types.addAll(List.of(
-                new Type("smallint", () -> number("$numberInt", random.nextInt() >> 16)),
-                new Type("float8", this::anyDouble),
-                new Type("numeric", () -> decimal(110, random.nextInt(-40, 40))),
-                new Type("money", () -> decimal(30, random.nextInt(-2, 3)).meaning("?::numeric")),
-                new Type("bytea", () -> binary(random.nextInt(20), "80").meaning("decode(?, 'hex')")),
-                new Type("bytea", () -> objectId().meaning("decode(?, 'hex')")),
-                new Type("char(24)", this::objectId),
-                new Type("text", () -> decimal(60, random.nextInt(-5, 30))),
-                new Type("text", () -> binary(16, "04").meaning("?::uuid")),
-                new Type("text", this::string)));
-        List.copyOf(types).forEach(type -> types.add(new Type(type.sql() + "[]", () -> array(type))));
-        types.replaceAll(type -> new Type(type.sql(), () -> orNull(type)));
-        types.add(new Type("json", () -> {
-            String json = array(new Type("text", this::objectId)).legacy();
+                new SampledType("smallint", () -> number("$numberInt", random.nextInt() >> 16)),
+                new SampledType("float8", this::anyDouble),
+                new SampledType("numeric", () -> decimal(110, random.nextInt(-40, 40))),
+                new SampledType(
+                        "money", () -> decimal(30, random.nextInt(-2, 3)).meaning("?::numeric")),
+                new SampledType("bytea", () -> binary(random.nextInt(20), "80").meaning("decode(?, 'hex')")),
+                new SampledType("bytea", () -> objectId().meaning("decode(?, 'hex')")),
+                new SampledType("char(24)", this::objectId),
+                new SampledType("text", () -> decimal(60, random.nextInt(-5, 30))),
+                new SampledType("text", () -> binary(16, "04").meaning("?::uuid")),
+                new SampledType("text", this::string)));
+        List.copyOf(types).forEach(type -> types.add(new SampledType(type.sql() + "[]", () -> array(type))));
+        types.replaceAll(type -> new SampledType(type.sql(), () -> orNull(type)));
+        types.add(new SampledType("json", () -> {
+            String json = array(new SampledType("text", this::objectId)).legacy();
             return new Value(json, "'" + json + "'");
         }));
         return types;
     }
 
-    private Value orNull(Type type) {
+    private Value orNull(SampledType type) {
         return random.nextInt(8) == 0 ? Value.NULL : type.values().get();
     }
 
-    private Value array(Type element) {
+    private Value array(SampledType element) {
         List<Value> values =
                 Stream.generate(() -> orNull(element)).limit(random.nextInt(4)).toList();
         return new Value(
