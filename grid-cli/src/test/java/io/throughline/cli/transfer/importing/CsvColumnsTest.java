@@ -188,10 +188,11 @@ class CsvColumnsTest {
                 table(column("at", Kind.TIMESTAMP), column("seen", Kind.TIMESTAMP)),
                 new Spellings(null, null, ZoneId.of("Europe/Berlin")));
 
-        assertThatThrownBy(() -> read("at,seen\n2026-10-25T00:30:00Z,\n", berlin))
-                .hasMessageContaining("occurs twice");
+        assertThat(read("at,seen\n2026-10-25T00:30:00Z,\n", berlin).get(0)).contains("occurs twice");
         assertThat(read("at,seen\n2026-10-25T02:30:00Z,2026-10-25T00:30:00Z\n2026-10-25 02:30:00,\n", berlin))
-                .hasSize(2);
+                .containsExactly(
+                        "2026-10-25T03:30:00={\"seen\":\"2026-10-25T02:30:00\"}",
+                        "2026-10-25T02:30:00={\"seen\":null}");
     }
 
     @Test
