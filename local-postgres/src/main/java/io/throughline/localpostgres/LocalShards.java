@@ -1,16 +1,13 @@
 package io.throughline.localpostgres;
 
 import io.throughline.localpostgres.LocalPostgresException.Code;
-import io.throughline.localpostgres.binaries.Platform;
 import io.throughline.localpostgres.folder.DataPlace;
 import io.throughline.localpostgres.folder.FolderLock;
 import io.throughline.localpostgres.folder.GridFolder;
-import io.throughline.localpostgres.folder.NodeFolder;
 import io.throughline.localpostgres.folder.Owner;
 import io.throughline.localpostgres.folder.ShardRecord;
 import io.throughline.localpostgres.folder.StateFile;
 import io.throughline.localpostgres.folder.Tree;
-import io.throughline.localpostgres.postmaster.ServerProcesses;
 import io.throughline.localpostgres.replication.LiveNode;
 import io.throughline.localpostgres.replication.LiveShard;
 import io.throughline.localpostgres.replication.NodeLook;
@@ -86,7 +83,7 @@ public final class LocalShards implements AutoCloseable {
                     Code.FOLDER_NOT_OURS, "No shards were ever started in " + folder.root() + ".");
         }
         List<Shard> shards = StateFile.read(folder.state()).stream()
-                .map(shard -> snapshot(folder, shard))
+                .map(shard -> NodeLook.ofAll(folder, shard))
                 .toList();
         Owner owner = Owner.read(folder.owner());
         return new Overview(folder.root(), owner.alive() ? owner.pid() : 0, shards);
@@ -106,24 +103,12 @@ public final class LocalShards implements AutoCloseable {
         DataPlace.delete(directory.toAbsolutePath().normalize());
     }
 
-    private static Shard snapshot(GridFolder folder, ShardRecord shard) {
-        Platform platform = Platform.current();
-        return new Shard(
-                shard.name(),
-                shard.nodes().stream()
-                        .map(node -> {
-                            NodeFolder paths = folder.node(shard.name(), node.name());
-                            return NodeLook.of(shard.name(), node, paths, new ServerProcesses(paths.data(), platform));
-                        })
-                        .toList());
-    }
-
     /** All shards as they are now. */
     public List<Shard> shards() {
         // One look at the state, because a shard may be removed meanwhile.
         return site.state().shards().stream()
                 .filter(shard -> has(shard.name()))
-                .map(shard -> snapshot(site.folder(), shard))
+                .map(shard -> NodeLook.ofAll(site.folder(), shard))
                 .toList();
     }
 

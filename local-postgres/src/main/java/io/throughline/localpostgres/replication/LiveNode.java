@@ -91,7 +91,7 @@ public final class LiveNode {
     }
 
     public Node snapshot() {
-        return NodeLook.of(shard, remembered(), folder, postmaster.processes());
+        return NodeLook.of(shard, remembered(), folder);
     }
 
     /** Takes the settings that follow from the state now. */

@@ -58,8 +58,9 @@ public final class LiveShard {
         return nodes.stream().filter(node -> node.role() == role).toList();
     }
 
+    /** Reads the state once, because a promotion between two readings would show no primary, or two. */
     public Shard snapshot() {
-        return new Shard(name, nodes.stream().map(LiveNode::snapshot).toList());
+        return NodeLook.ofAll(site.folder(), site.state().shard(name));
     }
 
     /** A step that changes or relies on who is what. */
