@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.partition.IPartitionService;
 import com.hazelcast.internal.partition.MigrationInfo;
 import com.hazelcast.internal.partition.PartitionReplica;
@@ -37,26 +36,36 @@ class PromptPromotionsTest {
             String key = grid.keyOn(lost, "shard-1");
             grid.kv().set(key, "kept");
             int ownPartition = Partitions.of(lost, grid.keyOn(grid.member(0), "shard-1"));
-            Node master = Partitions.engine(grid.member(0)).getNode();
-            MigrationManager migrations = master.partitionService.getMigrationManager();
-            CoalescingDelayedTrigger afterFailure = (CoalescingDelayedTrigger)
-                    PrivateFields.get(MigrationManagerImpl.class, "delayedResumeMigrationTrigger", migrations);
 
+            // The watch over a pause outlasts it for a moment, and would end the next one early. So another member
+            // shows the usual pause.
+            MigrationManager usual = migrationsOf(grid.member(1));
             long paused = System.nanoTime();
-            migrations.pauseMigration();
-            afterFailure.executeWithDelay();
-            await().until(migrations::areMigrationTasksAllowed);
+            usual.pauseMigration();
+            resumeAsAfterFailure(usual);
+            await().until(usual::areMigrationTasksAllowed);
             assertThat(Duration.ofNanos(System.nanoTime() - paused)).isGreaterThan(Duration.ofSeconds(2));
 
+            MigrationManager migrations = migrationsOf(grid.member(0));
             migrations.pauseMigration();
             grid.kill(lost);
-            await().until(() -> master.getClusterService().getSize() == 2);
+            await().until(() -> grid.member(0).getCluster().getMembers().size() == 2);
             assertThatThrownBy(() -> migrateToSecond(grid, ownPartition)).hasMessageContaining("put off");
-            afterFailure.executeWithDelay();
+            resumeAsAfterFailure(migrations);
 
             assertThat(migrations.areMigrationTasksAllowed()).isTrue();
             assertThat(grid.kv().get(key)).isEqualTo("kept");
         }
+    }
+
+    private static MigrationManager migrationsOf(HazelcastInstance member) {
+        return Partitions.engine(member).getNode().partitionService.getMigrationManager();
+    }
+
+    private static void resumeAsAfterFailure(MigrationManager migrations) throws ReflectiveOperationException {
+        ((CoalescingDelayedTrigger)
+                        PrivateFields.get(MigrationManagerImpl.class, "delayedResumeMigrationTrigger", migrations))
+                .executeWithDelay();
     }
 
     private static void migrateToSecond(EmbeddedGrid grid, int partition) {
