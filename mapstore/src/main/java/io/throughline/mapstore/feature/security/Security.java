@@ -83,6 +83,10 @@ public final class Security implements Feature, MemberSecurity {
         this.passwords = new Passwords(new PostgresLogin(core.config(), users)::check, checks, Ticker.systemTicker());
     }
 
+    Users users() {
+        return users;
+    }
+
     private @Nullable User user(String name) {
         return users.named(name);
     }

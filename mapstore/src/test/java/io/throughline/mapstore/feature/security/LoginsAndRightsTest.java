@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.security;
 
+import java.util.concurrent.CompletableFuture;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.SecureDatabase.passwordOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -127,6 +128,14 @@ class LoginsAndRightsTest {
         secure.close();
     }
 
+    /** A login waits only briefly for new grants, and a busy machine can take longer to read them. */
+    private String addUser(String name, String... grants) {
+        secure.addUser(name, grants);
+        Users users = ((Security) MemberSecurity.of(grid.member(0)).orElseThrow()).users();
+        await().until(() -> users.shards().stream().map(ShardGrants::readSoon).toList().stream().allMatch(CompletableFuture::join));
+        return name;
+    }
+
     private HazelcastInstance clientOf(String user) {
         return clientOf(user, config -> {});
     }
@@ -182,7 +191,7 @@ class LoginsAndRightsTest {
 
     @Test
     void each_right_is_separate_and_a_denial_names_the_grant_that_gives_it() {
-        String user = secure.addUser("climber");
+        String user = addUser("climber");
         HazelcastInstance client = clientOf(user);
         needs("SELECT ON \"kv\".entries", user, () -> client.getMap("kv").get("a"));
         IMap<String, String> kv = client.getMap("kv");
@@ -204,7 +213,7 @@ class LoginsAndRightsTest {
 
     @Test
     void the_group_of_processors_is_enough_for_an_xa_resource() {
-        HazelcastInstance client = clientOf(secure.addUser("coordinator"));
+        HazelcastInstance client = clientOf(addUser("coordinator"));
         assertDenied(client::getXAResource, "throughline_processors");
 
         secure.everywhere("GRANT throughline_processors TO coordinator");
@@ -214,7 +223,7 @@ class LoginsAndRightsTest {
 
     @Test
     void evicting_from_a_plain_map_needs_the_right_to_delete() {
-        String user = secure.addUser("evictor", "SELECT, INSERT, UPDATE ON sessions.entries");
+        String user = addUser("evictor", "SELECT, INSERT, UPDATE ON sessions.entries");
         IMap<String, String> sessions = clientOf(user).getMap("sessions");
         needs("DELETE ON \"sessions\".entries", user, () -> sessions.evict("a"));
         needs("TRUNCATE ON \"sessions\".entries", user, sessions::evictAll);
@@ -223,7 +232,7 @@ class LoginsAndRightsTest {
     @Test
     void the_maps_of_a_pattern_share_their_rights_and_a_reader_can_have_a_query_cache() {
         grid.member(0).getMap("orders-eu").set("a", "1");
-        HazelcastInstance client = clientOf(secure.addUser("clerk", "SELECT ON orders.entries"));
+        HazelcastInstance client = clientOf(addUser("clerk", "SELECT ON orders.entries"));
         assertThat(client.getMap("orders-us").get("a")).isNull();
         assertThat(client.getMap("orders-eu")
                         .getQueryCache("all", Predicates.alwaysTrue(), true)
@@ -234,8 +243,8 @@ class LoginsAndRightsTest {
 
     @Test
     void structures_have_the_rights_of_the_settings() {
-        HazelcastInstance worker = clientOf(secure.addUser("worker", "workers"));
-        HazelcastInstance watcher = clientOf(secure.addUser("watcher"));
+        HazelcastInstance worker = clientOf(addUser("worker", "workers"));
+        HazelcastInstance watcher = clientOf(addUser("watcher"));
         worker.getQueue("jobs-1").add("job");
         worker.getReliableTopic("jobs-news").publish("news");
         assertThat(watcher.getQueue("jobs-1").peek()).isEqualTo("job");
@@ -247,7 +256,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_user_lists_what_it_may_open_whatever_others_have_created() {
-        HazelcastInstance admin = clientOf(secure.addUser("founder", "throughline_admins"));
+        HazelcastInstance admin = clientOf(addUser("founder", "throughline_admins"));
         admin.getReliableTopic("foreign-news");
         admin.getMap("blobs");
         admin.getMap("kv");
@@ -255,7 +264,7 @@ class LoginsAndRightsTest {
         GridInventory.all(admin, TIMEOUT);
         admin.getTopic("throughline-fallbacks");
         HazelcastInstance client = clientOf(
-                secure.addUser("lister", "SELECT ON kv.entries"),
+                addUser("lister", "SELECT ON kv.entries"),
                 config -> config.addNearCacheConfig(new NearCacheConfig("*")));
 
         assertThat(client.getDistributedObjects())
@@ -274,9 +283,9 @@ class LoginsAndRightsTest {
         String grant = "SELECT, INSERT, UPDATE ON orders.entries";
         String suffix = name.replace('-', '_');
         IMap<String, Object> own =
-                clientOf(secure.addUser("indexer_" + suffix, grant, "workers")).getMap(name);
+                clientOf(addUser("indexer_" + suffix, grant, "workers")).getMap(name);
         IMap<String, Object> other =
-                clientOf(secure.addUser("other_" + suffix, grant, "workers")).getMap(name);
+                clientOf(addUser("other_" + suffix, grant, "workers")).getMap(name);
         other.set("before", "text");
 
         own.addIndex(IndexType.SORTED, "absent");
@@ -287,7 +296,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_reader_may_index_only_a_map_that_nobody_can_write() {
-        String user = secure.addUser("browser", "SELECT ON kv.entries");
+        String user = addUser("browser", "SELECT ON kv.entries");
         shop.execute("GRANT USAGE ON SCHEMA shop TO browser; GRANT SELECT ON shop.prices TO browser");
         HazelcastInstance client = clientOf(user);
 
@@ -298,8 +307,8 @@ class LoginsAndRightsTest {
 
     @Test
     void a_readers_failing_predicates_fail_no_write_to_a_map_in_memory_and_cost_no_event() {
-        HazelcastInstance reader = clientOf(secure.addUser("curious", "onlookers"));
-        HazelcastInstance writer = clientOf(secure.addUser("busy", "workers"));
+        HazelcastInstance reader = clientOf(addUser("curious", "onlookers"));
+        HazelcastInstance writer = clientOf(addUser("busy", "workers"));
         reader.getMap("jobs-seen").getQueryCache("failing", Predicates.equal("absent", 1), true);
         reader.getMap("jobs-seen")
                 .addEntryListener((EntryAddedListener<?, ?>) event -> {}, Predicates.equal("absent", 1), true);
@@ -315,7 +324,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_readers_failing_predicate_fails_no_write_to_a_replicated_map_and_a_sound_one_filters() {
-        var read = clientOf(secure.addUser("nosy", "onlookers")).getReplicatedMap("jobs-copied");
+        var read = clientOf(addUser("nosy", "onlookers")).getReplicatedMap("jobs-copied");
         List<Object> heard = new CopyOnWriteArrayList<>();
         var listener = new EntryAdapter<Object, Object>() {
             @Override
@@ -327,7 +336,7 @@ class LoginsAndRightsTest {
         read.addEntryListener(listener, Predicates.equal("absent", 1), "a");
         read.addEntryListener(listener, Predicates.equal("this", "wanted"));
 
-        clientOf(secure.addUser("copier", "workers"))
+        clientOf(addUser("copier", "workers"))
                 .getReplicatedMap("jobs-copied")
                 .putAll(Map.of("a", "other", "b", "wanted"));
 
@@ -336,7 +345,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_misspelt_map_is_named_as_such_and_only_its_readers_get_the_right_name() throws IOException {
-        String user = secure.addUser("typist", "SELECT ON sessions.entries");
+        String user = addUser("typist", "SELECT ON sessions.entries");
 
         assertThat(sizeAs(user, "sesions"))
                 .startsWith(DENIED)
@@ -347,12 +356,12 @@ class LoginsAndRightsTest {
 
     @Test
     void one_users_flood_of_denials_hides_none_of_another() throws IOException {
-        try (RawClient client = connect(secure.addUser("flooder"))) {
+        try (RawClient client = connect(addUser("flooder"))) {
             for (int map = 0; map < 150; map++) {
                 client.ask(MapSizeCodec.encodeRequest("orders-" + map));
             }
         }
-        sizeAs(secure.addUser("quiet"), "kv");
+        sizeAs(addUser("quiet"), "kv");
 
         assertThat(logged().lines().filter(line -> line.contains("user 'flooder' lacks")))
                 .hasSize(100);
@@ -366,7 +375,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_table_shows_nothing_that_postgres_would_hide_from_the_user() throws IOException {
-        String user = secure.addUser("tenant");
+        String user = addUser("tenant");
         shop.execute("GRANT SELECT (id) ON shop.customers TO tenant");
         assertThat(sizeAs(user, "customers")).contains("GRANT SELECT ON");
         shop.execute("GRANT SELECT ON shop.customers TO tenant");
@@ -383,7 +392,7 @@ class LoginsAndRightsTest {
     @Test
     void a_view_that_comes_to_depend_on_its_caller_is_closed_unless_the_operator_has_accepted_that()
             throws IOException {
-        String user = secure.addUser("intern");
+        String user = addUser("intern");
         shop.execute("GRANT USAGE ON SCHEMA shop TO intern; GRANT SELECT ON shop.nested, shop.accepted TO intern");
         try (RawClient before = connect(user)) {
             eventually(() ->
@@ -399,7 +408,7 @@ class LoginsAndRightsTest {
 
     @Test
     void grants_on_all_columns_of_a_map_let_a_user_read_it() {
-        String user = secure.addUser("teller");
+        String user = addUser("teller");
         shop.execute("GRANT USAGE ON SCHEMA shop TO teller; GRANT SELECT (id, note) ON shop.salaries TO teller");
         HazelcastInstance client = clientOf(user);
         String grant = "GRANT SELECT (\"id\", \"amount\", ctid, xmin) ON \"shop\".\"salaries\" TO \"teller\"";
@@ -411,7 +420,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_revoke_on_one_shard_ends_listeners_and_leaves_the_other_maps() throws IOException {
-        String user = secure.addUser("listener", "SELECT ON kv.entries, blobs.entries");
+        String user = addUser("listener", "SELECT ON kv.entries, blobs.entries");
         ClientMessage listen = MapAddEntryListenerCodec.encodeRequest("kv", true, -1, false);
         HazelcastInstance stock = clientOf(user);
         IMap<String, String> kv = stock.getMap("kv");
@@ -434,7 +443,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_query_cache_gets_no_values_after_a_revoke_and_its_client_goes_on() {
-        HazelcastInstance client = clientOf(secure.addUser("follower", "SELECT ON kv.entries, orders.entries"));
+        HazelcastInstance client = clientOf(addUser("follower", "SELECT ON kv.entries, orders.entries"));
         IMap<String, String> kv = client.getMap("kv");
         var revoked = kv.getQueryCache("revoked", Predicates.alwaysTrue(), true);
         var kept = client.getMap("orders-kept").getQueryCache("kept", Predicates.alwaysTrue(), true);
@@ -459,7 +468,7 @@ class LoginsAndRightsTest {
         List<Object> heard = new CopyOnWriteArrayList<>();
         IMap<String, String> other = grid.member(0).getMap("orders-heard");
         other.addEntryListener((EntryAddedListener<String, String>) event -> heard.add(event.getKey()), false);
-        try (RawClient client = connect(secure.addUser("confused", "SELECT ON kv.entries"))) {
+        try (RawClient client = connect(addUser("confused", "SELECT ON kv.entries"))) {
             String answer = client.ask(ContinuousQueryDestroyCacheCodec.encodeRequest("kv", other.getName()));
             other.set("a", "1");
             eventually(() -> assertThat(heard).containsExactly("a"));
@@ -469,7 +478,7 @@ class LoginsAndRightsTest {
 
     @Test
     void one_forbidden_map_does_not_stop_the_repair_of_a_clients_other_near_caches() throws IOException {
-        try (RawClient client = connect(secure.addUser("near", "SELECT ON kv.entries"))) {
+        try (RawClient client = connect(addUser("near", "SELECT ON kv.entries"))) {
             assertThat(client.ask(MapFetchNearCacheInvalidationMetadataCodec.encodeRequest(
                             List.of("kv", "blobs"),
                             grid.member(0).getLocalEndpoint().getUuid())))
@@ -480,7 +489,7 @@ class LoginsAndRightsTest {
     @Test
     void a_writer_has_the_everyday_calls() {
         HazelcastInstance client =
-                clientOf(secure.addUser("everyday", "SELECT, INSERT, UPDATE, DELETE ON sessions.entries"));
+                clientOf(addUser("everyday", "SELECT, INSERT, UPDATE, DELETE ON sessions.entries"));
         IMap<String, String> map = client.getMap("sessions");
         map.computeIfAbsent("day", key -> "a");
         map.compute("day", (key, value) -> value + "b");
@@ -493,12 +502,12 @@ class LoginsAndRightsTest {
 
     @Test
     void names_and_passwords_need_not_be_ascii() throws IOException {
-        connect(secure.addUser("jürgen")).close();
+        connect(addUser("jürgen")).close();
     }
 
     @Test
     void a_client_that_creates_its_proxies_again_gets_only_those_that_it_may_read() throws IOException {
-        try (RawClient client = connect(secure.addUser("returner", "SELECT ON orders.entries"))) {
+        try (RawClient client = connect(addUser("returner", "SELECT ON orders.entries"))) {
             assertThat(client.ask(ClientCreateProxiesCodec.encodeRequest(List.of(
                             Map.entry("orders-again", MapService.SERVICE_NAME),
                             Map.entry("forbidden", "hz:impl:queueService")))))
@@ -517,7 +526,7 @@ class LoginsAndRightsTest {
         "expelled, REVOKE throughline_users FROM expelled"
     })
     void a_user_who_may_no_longer_log_in_loses_the_connection(String user, String change) throws IOException {
-        try (RawClient client = connect(secure.addUser(user))) {
+        try (RawClient client = connect(addUser(user))) {
             database.execute("shard-1", change);
             client.awaitClosed();
         }
@@ -526,7 +535,7 @@ class LoginsAndRightsTest {
 
     @Test
     void only_a_user_with_its_password_gets_in_and_the_log_has_no_secret() throws IOException {
-        String user = secure.addUser("careful");
+        String user = addUser("careful");
         for (String password : List.of("mistyped", "", "bell\7", passwordOf(user) + "\0")) {
             assertThat(logIn(user, password)).startsWith(DENIED).contains("password is wrong");
         }
@@ -546,7 +555,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_server_that_asks_for_no_password_admits_nobody() throws IOException {
-        String user = secure.addUser("trusted");
+        String user = addUser("trusted");
         Map<Path, String> before = new HashMap<>();
         try {
             for (String shard : database.hosts().keySet()) {
@@ -572,7 +581,7 @@ class LoginsAndRightsTest {
         grid.kv().set("kept", "1");
         try (RawClient client = new RawClient(grid.member(0))) {
             client.send(
-                    client.login(secure.addUser("hasty", "throughline_admins"), "wrong"),
+                    client.login(addUser("hasty", "throughline_admins"), "wrong"),
                     MapClearCodec.encodeRequest("kv"));
             client.awaitClosed();
         }
@@ -581,11 +590,11 @@ class LoginsAndRightsTest {
 
     @Test
     void a_user_cannot_pose_as_a_member_or_as_another_users_client() throws IOException {
-        String user = secure.addUser("poser");
+        String user = addUser("poser");
         Map<UUID, String> poses = Map.of(
                 grid.member(0).getLocalEndpoint().getUuid(),
                 "JVM",
-                clientOf(secure.addUser("victim")).getLocalEndpoint().getUuid(),
+                clientOf(addUser("victim")).getLocalEndpoint().getUuid(),
                 "JVM",
                 UUID.randomUUID(),
                 "MEMBER");
@@ -601,7 +610,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_thousand_wrong_logins_hardly_reach_postgres_and_a_user_goes_on() throws IOException {
-        String user = secure.addUser("besieged", "ALL ON kv.entries");
+        String user = addUser("besieged", "ALL ON kv.entries");
         IMap<String, String> kv = clientOf(user).getMap("kv");
         double checkedBefore = logins("refused");
         double throttledBefore = logins("throttled");
@@ -643,7 +652,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_client_may_repeat_its_login_but_not_change_it() throws IOException {
-        String user = secure.addUser("repeater");
+        String user = addUser("repeater");
         UUID id = UUID.randomUUID();
         try (RawClient client = new RawClient(grid.member(0))) {
             assertThat(client.ask(client.login(user, passwordOf(user), id, "JVM")))
@@ -669,7 +678,7 @@ class LoginsAndRightsTest {
         SecurityConfig atStart = security.settings();
         String yaml = Files.readString(
                 Throughline.of(grid.member(0)).orElseThrow().config().file());
-        String user = secure.addUser("plain");
+        String user = addUser("plain");
         database.settings(yaml.replaceFirst("plain-clients.*", "mode: accept"));
         eventually(() -> assertThat(security.settings().isRequired()).isFalse());
         try (RawClient anonymous = new RawClient(grid.member(0));
