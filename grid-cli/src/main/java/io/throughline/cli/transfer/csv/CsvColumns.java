@@ -225,6 +225,10 @@ final class CsvColumns {
         return CellText.holdsText(column(place), type(column(place)));
     }
 
+    boolean holdsJson(int place) {
+        return column(place).kind() == Kind.JSON;
+    }
+
     /** Whether the text is a common marker for NULL, and no value of the column's type. */
     boolean isForeignMarker(int place, String text) {
         if (!NullMarkers.isCommon(text) || holdsText(place)) {

@@ -33,8 +33,7 @@ record CsvDialect(
         boolean escaped = Boolean.TRUE.equals(options.escapes());
         String first = below == null ? "" : below.text();
         // Exports up to 0.4.0 have no quotes around an entry of dashes.
-        boolean mayBeExport =
-                options.quotes() == null && (header.text() + header.terminator()).equals(CsvWriter.HEADER);
+        boolean mayBeExport = options.quotes() == null && CsvWriter.isHeader(header);
         SqlcmdLayout sqlcmd = escaped || mayBeExport ? null : SqlcmdLayout.of(header.text(), first, separator);
         Boolean told = options.quotes();
         Quotes quotes = sqlcmd == null ? Quotes.ENCLOSE : Quotes.UNKNOWN;

@@ -210,9 +210,7 @@ public record CsvHeader(
 
     private static Optional<CsvHeader> of(Line line, CsvDialect dialect, CsvOptions options) {
         List<CsvField> names = dialect.split(line.text()).fields();
-        boolean asExported =
-                line.end() == CsvWriter.HEADER.length() && (line.text() + line.terminator()).equals(CsvWriter.HEADER);
-        Origin origin = asExported && dialect.sqlcmd() == null ? Origin.EXPORT : Origin.OTHER;
+        Origin origin = CsvWriter.isHeader(line) && dialect.sqlcmd() == null ? Origin.EXPORT : Origin.OTHER;
         int key = column(line, names, options.keyColumn());
         int value = column(line, names, options.valueColumn());
         if (key < 0 && value < 0) {

@@ -9,7 +9,9 @@ import io.throughline.cli.transfer.Spaces;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +35,12 @@ public final class CsvReader implements EntryReader {
     private final Consumer<String> say;
     private final BitSet saidLeftOut = new BitSet();
     private final BitSet withBareText = new BitSet();
+    private final Set<String> saidMarkers = new HashSet<>();
     private final boolean escapes;
     private final CsvDialect dialect;
     private final EscapedLines escapedLines;
     private final EscapeSurvey backslashes;
+    private final MongoCells mongoCells;
 
     /** Is null unless the markers are decided row by row. */
     private final @Nullable NullSurvey survey;
@@ -47,8 +51,6 @@ public final class CsvReader implements EntryReader {
     private boolean afterBlankLine;
     private boolean saidBackslash;
     private boolean saidDashes;
-    private boolean saidKeyMarker;
-    private boolean saidMarker;
     private boolean saidNull;
     private boolean saidQuotes;
     private boolean saidSpaces;
@@ -69,10 +71,21 @@ public final class CsvReader implements EntryReader {
         this.nulls = known == null ? NullMarkers.EMPTY_CELL : known;
         this.escapedLines = new EscapedLines(lines, dialect, header.names().size(), this::sayUnlessSurveying);
         this.backslashes = new EscapeSurvey(dialect.separator());
+        this.mongoCells = new MongoCells(header, this::sayUnlessSurveying);
         this.lines = lines;
         this.header = header;
         this.skipNull = skipNull;
         this.say = say;
+    }
+
+    /**
+     * Returns the options, with --no-quotes if that is needed to tell sqlcmd's output from an export.
+     *
+     * @throws IllegalArgumentException if the user has to choose
+     */
+    public static CsvOptions settleDashes(LineReader lines, CsvOptions options) throws IOException {
+        boolean open = options.quotes() == null && !Boolean.TRUE.equals(options.escapes());
+        return open && SqlcmdLayout.isBelowExportHeader(lines) ? options.withQuotes(false) : options;
     }
 
     /**
@@ -238,11 +251,12 @@ public final class CsvReader implements EntryReader {
                     last,
                     "the header comes again; remove it, or put quotes around its key alone if it is an entry");
         }
-        if (exported && first.number() == 2 && first.text().equals("---,-----")) {
-            say.accept("line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
+        if (SqlcmdLayout.mayUnderlineExport(first)) {
+            sayUnlessSurveying("line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
                     + " '---' from the map, and pass --no-quotes --restart");
         }
-        CsvField key = record.fields().get(header.key());
+        List<CsvField> fields = mongoCells.unwrapped(first.number(), record.fields());
+        CsvField key = fields.get(header.key());
         String keyText = header.padding().key(key);
         CsvColumns columns = header.columns();
         boolean padded = columns != null && columns.isPadded(header.key());
@@ -256,10 +270,10 @@ public final class CsvReader implements EntryReader {
                             + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
         }
         if (columns != null) {
-            return row(first, last, record.fields(), keyText, columns);
+            return row(first, last, fields, keyText, columns);
         }
-        sayLeftOut(record.fields());
-        CsvField value = record.fields().get(header.value());
+        sayLeftOut(fields);
+        CsvField value = fields.get(header.value());
         String valueText = header.padding().value(value, header.names().get(header.value()));
         if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
             return malformed(first, last, MAY_BE_ESCAPED);
@@ -270,7 +284,10 @@ public final class CsvReader implements EntryReader {
         if (nulls.named() && !key.isBlank() && nulls.match(key, escapes)) {
             return nullKey(first, last, key);
         }
-        sayKeyMarker(first, key);
+        // Of the programs that write escapes, only the mysql client has a word for NULL.
+        if (!escapes || keyText.equals("NULL")) {
+            sayMarker(first, "key", key, "refuses such rows");
+        }
         if (nulls.match(new CsvField(valueText, value.quoted()), escapes)) {
             if (skipNull) {
                 return null;
@@ -280,8 +297,8 @@ public final class CsvReader implements EntryReader {
                         first, last, "the value is NULL, which a map cannot hold; --skip-null leaves such rows out");
             }
             sayNull(first);
-        } else if (!nulls.named()) {
-            sayMarker(first, value);
+        } else {
+            sayMarker(first, "value", value, "--skip-null leaves such rows out");
         }
         if (header.mayHaveEscapes() && (key.needsNoQuotes() || value.needsNoQuotes())) {
             sayQuotes(first);
@@ -294,7 +311,7 @@ public final class CsvReader implements EntryReader {
                 header.content(valueText),
                 false,
                 false,
-                times(record.fields()));
+                times(fields));
     }
 
     /** Reads a row whose columns together make the value. */
@@ -366,32 +383,14 @@ public final class CsvReader implements EntryReader {
                 "the key is " + Excerpt.of(key.text()) + ", which means NULL in this file; quote it if it is text");
     }
 
-    /** Exports write such text without quotes, and those of a map that expires have a column of times. */
-    private void sayMarker(Line line, CsvField value) {
-        if (saidMarker || header.origin() != CsvHeader.Origin.OTHER || header.expiry() >= 0) {
-            return;
-        }
-        String spelling = NullMarkers.spelling(value, escapes);
-        if (NullMarkers.isCommon(spelling)) {
-            say.accept("line " + line.number() + ": the value " + spelling + " is read as it stands, here and below."
-                    + " If it means NULL, " + NullMarkers.option(spelling) + " --skip-null leaves such rows out");
-            saidMarker = true;
-        }
-    }
-
-    private void sayKeyMarker(Line line, CsvField key) {
-        if (saidKeyMarker
-                || escapes
-                || nulls.named()
-                || header.origin() != CsvHeader.Origin.OTHER
-                || header.expiry() >= 0) {
-            return;
-        }
-        String spelling = NullMarkers.spelling(key, escapes);
-        if (NullMarkers.isCommon(spelling)) {
-            say.accept("line " + line.number() + ": the key " + spelling + " is read as text. If it means NULL, "
-                    + NullMarkers.option(spelling) + " refuses such rows");
-            saidKeyMarker = true;
+    /** Exports up to 0.4.0 have such text without quotes, so it stays text. Each spelling is named once. */
+    private void sayMarker(Line line, String part, CsvField cell, String effect) {
+        String spelling = NullMarkers.spelling(cell, escapes);
+        boolean settled = nulls.named() || (escapes && spelling.equals(NullMarkers.ESCAPED));
+        if (!settled && NullMarkers.isCommon(spelling) && saidMarkers.add(part + spelling)) {
+            say.accept("line " + line.number() + ": the " + part + " " + spelling
+                    + " is read as text, here and below, as Throughline's exports mean it. If it means NULL, "
+                    + NullMarkers.option(spelling) + " " + effect);
         }
     }
 

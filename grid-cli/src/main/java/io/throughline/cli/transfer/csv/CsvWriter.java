@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.csv;
 
 import io.throughline.cli.transfer.EntryWriter;
+import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Spaces;
 import io.throughline.cli.transfer.TimeColumns;
 import io.throughline.mapstore.row.EntryEnd;
@@ -8,7 +9,12 @@ import io.throughline.mapstore.row.EntryEnd;
 /** What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}. */
 public record CsvWriter(TimeColumns times) implements EntryWriter {
 
-    static final String HEADER = "key,value\n";
+    private static final String HEADER = "key,value\n";
+
+    /** Whether the file begins with this line, and with exactly the bytes of an export without times. */
+    static boolean isHeader(Line line) {
+        return line.end() == HEADER.length() && (line.text() + line.terminator()).equals(HEADER);
+    }
 
     @Override
     public String header() {
@@ -25,7 +31,7 @@ public record CsvWriter(TimeColumns times) implements EntryWriter {
     private static String field(String text) {
         boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
         boolean outerSpace = !Spaces.strip(text).equals(text);
-        return plain && !text.isEmpty() && !outerSpace ? text : quoted(text);
+        return plain && !text.isEmpty() && !outerSpace && !NullMarkers.isCommon(text) ? text : quoted(text);
     }
 
     static String quoted(String text) {

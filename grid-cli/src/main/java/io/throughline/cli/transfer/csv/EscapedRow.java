@@ -1,14 +1,22 @@
 package io.throughline.cli.transfer.csv;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Collects the fields of a row with backslash escapes, piece by piece. Not thread-safe.
  *
  * <p>PostgreSQL's COPY and the mysql client write a line break as {@code \n}. MySQL's INTO OUTFILE puts a backslash before the character
- * itself, and may enclose fields in quotes. No escape has two meanings among them, so one reader serves all. Every field but {@code \N}
- * counts as quoted, because it means exactly what it says.
+ * itself, and may enclose fields in quotes. Every field but {@code \N} counts as quoted, because it means exactly what it says.
+ *
+ * <p>Only one escape has two meanings. COPY reads {@code \012} as an octal byte, and MySQL writes it for a NUL before "12". Enclosing
+ * quotes show MySQL, and a byte that MySQL never writes, such as {@code \x0a}, shows COPY.
+ * Other rows do not count, so a resumed import reads the same.
  */
 final class EscapedRow {
 
@@ -16,6 +24,15 @@ final class EscapedRow {
     private static final String ESCAPED = "\\\b\f\n\r\t\u000B\0\n\r";
     private static final String NO_ESCAPE = "has a backslash that begins no escape of PostgreSQL's COPY or of MySQL;"
             + " --no-escapes takes backslashes as they stand";
+
+    private static final String OCTAL_OR_NUL = "has \\0 before a digit, which is an octal byte for PostgreSQL's COPY and"
+            + " a NUL for MySQL. Write the byte in hexadecimal, as \\x0a for \\012, or have MySQL write the file with"
+            + " ENCLOSED BY '\"' and pass --quotes";
+    private static final String NO_TEXT = "has octal or hexadecimal escapes that are a NUL or not UTF-8; correct them,"
+            + " or pass --no-escapes to take backslashes as they stand";
+
+    /** COPY refuses a NUL, so an octal zero can only be MySQL's. */
+    private static final Pattern BYTE = Pattern.compile("\\\\(?:x(\\p{XDigit}{1,2})|(?=0{0,2}[1-7])([0-7]{1,3}))");
 
     /** How far the current field has come. */
     private enum State {
@@ -33,6 +50,8 @@ final class EscapedRow {
     private State state = State.START;
     private boolean afterBackslash;
     private boolean sawQuotes;
+    private boolean sawOctalOrNul;
+    private boolean sawEscapeOfCopy;
     private String problem = "";
 
     EscapedRow(char separator, boolean enclosed) {
@@ -47,8 +66,15 @@ final class EscapedRow {
     }
 
     EscapedRow add(CharSequence text) {
-        for (int at = 0; at < text.length(); at++) {
-            take(text.charAt(at));
+        Matcher escape = BYTE.matcher(text);
+        int at = 0;
+        while (at < text.length()) {
+            boolean mayBeByte = text.charAt(at) == '\\' && !afterBackslash && !enclosed;
+            if (mayBeByte && escape.region(at, text.length()).lookingAt()) {
+                at = takeBytes(escape);
+            } else {
+                take(text.charAt(at++));
+            }
         }
         return this;
     }
@@ -69,6 +95,9 @@ final class EscapedRow {
     CsvFields fields() {
         if (isOpen()) {
             fail(afterBackslash ? NO_ESCAPE : CsvFields.NEVER_CLOSED);
+        }
+        if (sawOctalOrNul && !sawEscapeOfCopy) {
+            fail(OCTAL_OR_NUL);
         }
         List<CsvField> all = new ArrayList<>(fields);
         boolean emptyLine = fields.isEmpty() && state == State.START;
@@ -94,6 +123,24 @@ final class EscapedRow {
         } else {
             append(character);
         }
+    }
+
+    /** Takes adjacent bytes together, because a character may need several. Returns the position behind them. */
+    private int takeBytes(Matcher escape) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        do {
+            String hex = escape.group(1);
+            bytes.write(hex == null ? Integer.parseInt(escape.group(2), 8) : Integer.parseInt(hex, 16));
+            boolean mayBeNul = escape.group().startsWith("\\0");
+            sawOctalOrNul |= mayBeNul;
+            sawEscapeOfCopy |= !mayBeNul;
+        } while (escape.region(escape.end(), escape.regionEnd()).lookingAt());
+        String text = bytes.toString(StandardCharsets.UTF_8);
+        if (text.indexOf('\0') >= 0 || !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes.toByteArray())) {
+            fail(NO_TEXT);
+        }
+        text.chars().forEach(character -> append((char) character));
+        return escape.regionStart();
     }
 
     private void unescape(char escape) {

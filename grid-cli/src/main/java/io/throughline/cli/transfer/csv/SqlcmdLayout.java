@@ -1,5 +1,8 @@
 package io.throughline.cli.transfer.csv;
 
+import io.throughline.cli.transfer.LineReader;
+import io.throughline.cli.transfer.LineReader.Line;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -34,6 +37,36 @@ record SqlcmdLayout(String dashes, char separator, List<Integer> widths, boolean
         }
         boolean padded = header.length() < below.length() || names.stream().anyMatch(CsvField::endsWithSpace);
         return new SqlcmdLayout(below, separator, widths, padded);
+    }
+
+    /** Whether the line may underline the header of an export. Up to 0.4.0, it may also be the export's first entry. */
+    static boolean mayUnderlineExport(Line line) {
+        return line.number() == 2 && line.text().matches("---,-{5,}+");
+    }
+
+    /**
+     * Tells whether sqlcmd wrote a file that begins like an export. Its count of rows proves that, because the last line of an export has
+     * a comma or a quote.
+     *
+     * @throws IllegalArgumentException if it did, and the file has quotes
+     */
+    static boolean isBelowExportHeader(LineReader lines) throws IOException {
+        Line header = lines.read();
+        Line last = header != null && CsvWriter.isHeader(header) ? lines.read() : null;
+        if (last == null || !mayUnderlineExport(last)) {
+            return false;
+        }
+        boolean hasQuotes = false;
+        for (Line line = lines.read(); line != null; line = lines.read()) {
+            hasQuotes |= line.text().contains("\"");
+            last = line.isBlank() ? last : line;
+        }
+        boolean counted = TRANSLATED_COUNT.matcher(last.text()).matches();
+        if (counted && hasQuotes) {
+            throw new IllegalArgumentException("the file is sqlcmd's output, and has quotes. Pass --quotes if they"
+                    + " enclose fields, or --no-quotes if they are text");
+        }
+        return counted;
     }
 
     /** Whether the line is the dashes or the count, and so no row. */

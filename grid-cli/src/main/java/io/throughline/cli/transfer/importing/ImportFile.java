@@ -10,7 +10,6 @@ import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvHeader;
 import io.throughline.cli.transfer.csv.CsvOptions;
 import io.throughline.cli.transfer.csv.CsvReader;
-import io.throughline.cli.transfer.csv.NullMarkers;
 import io.throughline.cli.transfer.ndjson.DocumentReader;
 import io.throughline.cli.transfer.ndjson.NdjsonReader;
 import java.io.BufferedInputStream;
@@ -54,19 +53,26 @@ public record ImportFile(
     }
 
     /**
-     * Reads a file that has one column for each field to its end, to decide how it writes NULL and whether it has escapes.
+     * Reads a file that has one column for each field to its end, to decide how it writes NULL and whether it has escapes. A file
+     * that may be an export or sqlcmd's output is read to its end too.
      *
      * @throws IllegalArgumentException if the file leaves that open, or its header does not fit
      */
     ImportFile surveyed(Consumer<String> say) throws IOException {
-        if (format == FileFormat.NDJSON || csv.columns() == null || isReadOnce()) {
+        if (format == FileFormat.NDJSON || isReadOnce()) {
             return this;
         }
+        CsvOptions settled;
         try (InputStream in = open()) {
-            LineReader lines = new LineReader(in, 0, 1, limit);
-            NullMarkers nulls = CsvReader.survey(lines, CsvHeader.read(lines, csv), csv.nulls(), say);
-            return new ImportFile(file, format, encoding, decoder, csv.with(nulls), limit, keyFields);
+            settled = CsvReader.settleDashes(new LineReader(in, 0, 1, limit), csv);
         }
+        if (settled.columns() != null) {
+            try (InputStream in = open()) {
+                LineReader lines = new LineReader(in, 0, 1, limit);
+                settled = settled.with(CsvReader.survey(lines, CsvHeader.read(lines, settled), settled.nulls(), say));
+            }
+        }
+        return new ImportFile(file, format, encoding, decoder, settled, limit, keyFields);
     }
 
     private boolean isStandardInput() {

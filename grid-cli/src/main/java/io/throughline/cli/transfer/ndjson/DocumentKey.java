@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 record DocumentKey(String text, String kind) {
 
+    static final String COMPOUND_ID =
+            ". A compound _id needs --all-columns, and a table whose key has a column for each of its fields";
+
     /**
      * Reads the parser's current value.
      *
@@ -52,7 +55,8 @@ record DocumentKey(String text, String kind) {
         }
         throw new IllegalArgumentException(has(field, raw) + (value == null ? "" : ", which is " + value.kind())
                 + ", but a key is a string, a whole number with all its digits, an ObjectId, a UUID or a date."
-                + " Convert the field, or name another with --key-column");
+                + " Convert the field, or name another with --key-column"
+                + (value == null && token == JsonToken.START_OBJECT ? COMPOUND_ID : ""));
     }
 
     private static String has(String field, String raw) {

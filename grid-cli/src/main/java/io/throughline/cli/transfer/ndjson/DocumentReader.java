@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.JsonText;
 import io.throughline.cli.transfer.LineReader;
 import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class DocumentReader implements EntryReader {
 
     private static final int NAMED_FIELDS = 10;
+    private static final String ID = "_id";
 
     private final JsonLines lines;
     private final List<String> keyFields;
@@ -71,15 +73,23 @@ public final class DocumentReader implements EntryReader {
         List<String> others = new ArrayList<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
+            int start = (int) parser.currentTokenLocation().getCharOffset();
             parser.nextToken();
             if (keyFields.contains(field)) {
-                require(!parts.containsKey(field), "'" + field + "' comes a second time");
+                require(!parts.containsKey(field), "'" + field + "' comes a second time"
+                        + (rows == null ? "" : ". If a compound _id repeats it, pass --ignore-column _id"));
                 parts.put(
                         field,
                         rows == null
                                 ? DocumentKey.read(field, text, parser, Kind.TEXT, null)
                                 : rows.keyPart(field, text, parser));
             } else {
+                if (rows != null && field.equals(ID) && parser.isExpectedStartObjectToken()) {
+                    String id = JsonText.raw(text, parser);
+                    if (rows.holdsKeyParts(field, id)) {
+                        return flattened(line, text, start, id);
+                    }
+                }
                 parser.skipChildren();
                 if (others.size() < NAMED_FIELDS) {
                     others.add(field);
@@ -95,7 +105,8 @@ public final class DocumentReader implements EntryReader {
                         line,
                         "the document has no field '" + keyField + "'"
                                 + (others.isEmpty() ? "" : ", but has " + Excerpt.of(String.join(", ", others)))
-                                + ". Correct --key-column. If the file is an export, leave out that option and --all-columns");
+                                + ". Correct --key-column. If the file is an export, leave out that option and --all-columns"
+                                + (others.contains(ID) ? DocumentKey.COMPOUND_ID : ""));
             }
             found.add(part);
         }
@@ -111,5 +122,14 @@ public final class DocumentReader implements EntryReader {
         }
         String value = rows == null ? text : rows.value(text);
         return new Parsed.Entry(line.number(), line.end(), line.number() + 1, JsonLines.wellFormed(key.text()), value);
+    }
+
+    /** Reads the document with the fields of its compound _id in place of that field, which begins at {@code start}. */
+    private Parsed flattened(Line line, String text, int start, String id) throws IOException {
+        int end = text.indexOf('{', start) + id.length();
+        String flat = text.substring(0, start) + id.substring(1, id.length() - 1) + text.substring(end);
+        try (JsonParser parser = JsonLines.DOCUMENTS.createParser(flat)) {
+            return document(line, flat, parser);
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,23 @@ final class DocumentRows {
         Column column = keyColumns.get(keyFields.indexOf(field));
         return DocumentKey.read(
                 field, line, parser, column.kind(), options.spellings().zone());
+    }
+
+    /** Whether an object without a column has nothing but parts of the key. With any other, two documents could become one row. */
+    boolean holdsKeyParts(String field, String json) throws IOException {
+        if (byField.containsKey(field) || options.ignored().containsKey(field)) {
+            return false;
+        }
+        List<String> names = new ArrayList<>();
+        try (JsonParser parser = JsonLines.DOCUMENTS.createParser(json)) {
+            parser.nextToken();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                names.add(name);
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        }
+        return !names.isEmpty() && keyFields.containsAll(names);
     }
 
     /**

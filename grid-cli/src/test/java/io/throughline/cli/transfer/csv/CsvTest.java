@@ -251,8 +251,10 @@ class CsvTest {
         String file = "key,value\nnull,\nempty,\"\"\nnull-2,\n";
 
         assertThat(entries(file)).containsExactly("null=", "empty=", "null-2=");
+        assertThat(said.get(0)).startsWith("line 2: the key null");
         assertThat(said)
-                .singleElement()
+                .hasSize(2)
+                .last()
                 .asString()
                 .startsWith("line 2: no value")
                 .contains("--skip-null");

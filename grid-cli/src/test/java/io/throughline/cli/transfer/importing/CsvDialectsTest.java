@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +45,7 @@ class CsvDialectsTest {
     private static final int SEEDS = Integer.getInteger("tests.seeds", 40);
     private static final EntryDecoder DECODER =
             new EntryDecoder(KeyType.of(KeyFormat.LONG), ValueType.of(ValueFormat.JSON));
-    private static final List<String> PIECES = List.of(
-            "a", "n", "N", "0", "ä😀", " ", "\\", "\\", "\"", ",", ";", "|", "\t", "\n", "\r", "-", "NULL", "NA");
+    private static final String OBJECT_ID = "64b7f0c2a1d3e4f5a6b7c8d9";
     private static final CsvOptions PLAIN = into(Kind.BIGINT, null, Map.of());
     private static final CsvOptions ESCAPES = into(Kind.BIGINT, true, Map.of());
     private static final CsvOptions NO_ESCAPES = into(Kind.BIGINT, false, Map.of());
@@ -70,7 +68,7 @@ class CsvDialectsTest {
         };
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            List<Row> table = table(dialect, random);
+            List<Row> table = dialect.table(1 + random.nextInt(8), random);
             ImportFile file = file(dialect.write(table, random), options);
             List<Parsed.Entry> entries = entries(file, Position.START);
             int done = random.nextInt(table.size());
@@ -209,25 +207,101 @@ class CsvDialectsTest {
                 .hasMessageContaining("line break");
     }
 
-    /** The first row is an ordinary one, which shows how the file writes text, NULL and the end of a line. */
-    private static List<Row> table(Dialect dialect, Random random) {
-        List<Row> rows = new ArrayList<>(List.of(new Row(1, "a", null, "b")));
-        for (int left = 1 + random.nextInt(8); left > 0; left--) {
-            Long amount = random.nextInt(5) == 0 ? null : number(random);
-            rows.add(new Row(number(random), text(dialect, random), amount, text(dialect, random)));
+    @Test
+    void a_count_or_a_title_tells_sqlcmd_from_an_export() throws IOException {
+        String rows = "key,value\n---,-----\na,b\n";
+        String count = "\n(1 rows affected)\n";
+
+        assertThat(keys(rows + count, KEY_AND_VALUE)).containsExactly("a");
+        assertThat(keys("Changed database context to 'shop'.\n" + rows, KEY_AND_VALUE))
+                .containsExactly("a");
+        assertThatThrownBy(() -> read(rows + "NULL,c\n" + count, KEY_AND_VALUE)).hasMessageContaining("means NULL");
+        assertThatThrownBy(() -> file(rows + "c,\"d\"\n" + count, KEY_AND_VALUE))
+                .hasMessageContainingAll("--quotes", "--no-quotes");
+        assertThat(keys(rows + "c,\"\n" + count + "\"\n", KEY_AND_VALUE)).containsExactly("---", "a", "c");
+    }
+
+    @Test
+    void dashes_that_may_be_exported_are_never_stored_without_a_word() throws IOException {
+        ColumnOptions all = new ColumnOptions(
+                null, Map.of(), List.of("key"), true, Map.of(), Map.of(), new Spellings(null, null, null));
+
+        assertThat(keys("key,value\n---,--------\n", KEY_AND_VALUE)).containsExactly("---");
+        assertThat(keys("key,value\n---,-----\n", new CsvOptions("key", "value", null, null, false, null, all)))
+                .containsExactly("---");
+        assertThat(said).filteredOn(line -> line.contains("--no-quotes")).hasSize(2);
+    }
+
+    @Test
+    void each_marker_below_the_header_of_an_export_is_named_with_its_option() throws IOException {
+        String content = "key,value\nNULL,a\n\\N,NULL\nNULL,NULL\n";
+
+        assertThat(keys(content, KEY_AND_VALUE)).containsExactly("NULL", "\\N", "NULL");
+        assertThat(said)
+                .satisfiesExactly(
+                        word -> assertThat(word).contains("line 2: the key", "--null NULL"),
+                        escape -> assertThat(escape).contains("line 3: the key", "--null '\\N'"),
+                        value -> assertThat(value).contains("line 3: the value", "--null NULL --skip-null"));
+        assertThatThrownBy(() -> read(content, KEY_AND_VALUE.with(NullMarkers.named(List.of("NULL")))))
+                .hasMessageContaining("means NULL in this file");
+    }
+
+    @Test
+    void the_mysql_clients_null_is_named_in_a_key_beside_expiry_times() throws IOException {
+        CsvOptions options = new CsvOptions("key", "value", null, true, false, CsvOptions.ExpiryColumn.AS_EXPORTED);
+
+        assertThat(keys("key\tvalue\texpires_at\nNULL\t\\\\N\t\n", options)).containsExactly("NULL");
+        assertThat(said).singleElement().asString().contains("the key NULL", "--null NULL");
+    }
+
+    @Test
+    void an_export_quotes_markers_and_so_needs_no_warning() throws IOException {
+        CsvWriter writer = new CsvWriter(TimeColumns.NONE);
+        String entry = writer.entry("NULL", "\\N", EntryEnd.NEVER);
+
+        assertThat(entry).isEqualTo("\"NULL\",\"\\N\"\n");
+        assertThat(keys(writer.header() + entry, KEY_AND_VALUE)).containsExactly("NULL");
+        assertThat(said).isEmpty();
+    }
+
+    @Test
+    void octal_and_hexadecimal_bytes_are_read_as_copy_reads_them() throws IOException {
+        String content = "id\tbody\n1\ta\\x0ab\\x9z\n2\t\\012 \\303\\xA4\\1011\n3\t\\\\012\\x5cN\n";
+
+        assertThat(bodies(content, ESCAPES)).containsExactly("a\nb\tz", "\n äA1", "\\012\\N");
+        for (String bytes : List.of("\\344", "\\x00ff", "\\400")) {
+            assertThatThrownBy(() -> read("id\tbody\n1\t" + bytes, ESCAPES)).hasMessageContaining("not UTF-8");
         }
-        return rows;
     }
 
-    private static long number(Random random) {
-        return Long.parseLong(random.nextInt(-2000, 2000) + "0".repeat(random.nextInt(11)));
+    @Test
+    void a_nul_before_digits_needs_a_sign_of_mysql() throws IOException {
+        assertThatThrownBy(() -> read("id\tbody\n1\ta\\012\n", ESCAPES)).hasMessageContainingAll("\\x0a", "--quotes");
+        assertThat(bodies("\"id\",\"body\"\n1,\"a\\012\"\n", ESCAPES)).containsExactly("a\0" + "12");
+        assertThat(bodies("id\tbody\n1\ta\\08\n2\ta\\0001\n", ESCAPES)).containsExactly("a\0" + "8", "a\0" + "001");
     }
 
-    private static @Nullable String text(Dialect dialect, Random random) {
-        String text = random.ints(random.nextInt(6), 0, PIECES.size())
-                .mapToObj(PIECES::get)
-                .collect(Collectors.joining());
-        return random.nextInt(8) > 0 && dialect.canWrite(text) ? text : null;
+    @Test
+    void an_object_id_is_unwrapped_only_below_the_header_of_mongoexport() throws IOException {
+        String id = "ObjectId(" + OBJECT_ID + ")";
+        CsvOptions byId = new CsvOptions("_id", "value", null, null, false, null);
+
+        assertThat(keys("_id,value\n" + id + ",a\n\"" + id + "\",b\n", byId)).containsExactly(OBJECT_ID, id);
+        assertThat(said.get(0)).contains("line 2", "24 digits");
+
+        said.clear();
+        assertThat(keys("key,value\n" + id + ",\"{\"\"$date\"\":0}\"\n", KEY_AND_VALUE))
+                .containsExactly(id);
+        assertThat(said).singleElement().asString().contains(id, "mongoexport's JSON");
+    }
+
+    @Test
+    void extended_json_in_a_cell_is_never_stored_without_a_word() throws IOException {
+        String cell = "\"{\"\"user\"\":{\"\"$oid\"\":\"\"" + OBJECT_ID + "\"\"}}\"";
+
+        assertThat(read("id,body\n" + (cell + "," + cell + "\n").repeat(2), TEXT_KEYS))
+                .hasSize(2);
+        assertThat(said).hasSize(2).allMatch(line -> line.contains("mongoexport's JSON"));
     }
 
     private static CsvOptions into(Kind key, @Nullable Boolean escapes, Map<String, String> ignored) {
@@ -253,6 +327,10 @@ class CsvDialectsTest {
 
     private List<Parsed.Entry> read(String content, CsvOptions options) throws IOException {
         return entries(file(content, options), Position.START);
+    }
+
+    private List<String> keys(String content, CsvOptions options) throws IOException {
+        return read(content, options).stream().map(Parsed.Entry::key).toList();
     }
 
     private List<String> bodies(String content, CsvOptions options) throws IOException {

@@ -22,6 +22,8 @@ enum Dialect {
 
     private static final List<String> NAMES = List.of("id", "title", "amount", "body");
     private static final int WIDTH = 30;
+    private static final List<String> PIECES = List.of(
+            "a", "n", "N", "0", "ä😀", " ", "\\", "\\", "\"", ",", ";", "|", "\t", "\n", "\r", "-", "NULL", "NA");
 
     record Row(
             long id,
@@ -32,6 +34,27 @@ enum Dialect {
         List<@Nullable Object> cells() {
             return Arrays.asList(id, title, amount, body);
         }
+    }
+
+    /** The first row is an ordinary one, which shows how the file writes text, NULL and the end of a line. */
+    List<Row> table(int randomRows, Random random) {
+        List<Row> rows = new ArrayList<>(List.of(new Row(1, "a", null, "b")));
+        for (int left = randomRows; left > 0; left--) {
+            Long amount = random.nextInt(5) == 0 ? null : number(random);
+            rows.add(new Row(number(random), text(random), amount, text(random)));
+        }
+        return rows;
+    }
+
+    private static long number(Random random) {
+        return Long.parseLong(random.nextInt(-2000, 2000) + "0".repeat(random.nextInt(11)));
+    }
+
+    private @Nullable String text(Random random) {
+        String text = random.ints(random.nextInt(6), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining());
+        return random.nextInt(8) > 0 && canWrite(text) ? text : null;
     }
 
     boolean hasEscapes() {

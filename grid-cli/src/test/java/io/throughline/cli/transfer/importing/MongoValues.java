@@ -1,4 +1,4 @@
-package io.throughline.cli.transfer.ndjson;
+package io.throughline.cli.transfer.importing;
 
 import io.throughline.cli.transfer.JsonText;
 import java.math.BigDecimal;

@@ -1,4 +1,4 @@
-package io.throughline.cli.transfer.ndjson;
+package io.throughline.cli.transfer.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,18 +7,22 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.terminal.ExitCode;
-import io.throughline.cli.transfer.ndjson.MongoValues.SampledType;
-import io.throughline.cli.transfer.ndjson.MongoValues.Value;
+import io.throughline.cli.transfer.importing.Dialect.Row;
+import io.throughline.cli.transfer.importing.MongoValues.SampledType;
+import io.throughline.cli.transfer.importing.MongoValues.Value;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.fixture.OneServerGrid;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -27,11 +31,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Imports MongoDB's Extended JSON into users' tables, with the command and through a member. */
+/** Imports MongoDB's Extended JSON and other programs' CSV into users' tables, with the command and through a member. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-class MongoImportTest {
+class ImportedTablesTest {
 
     private static final long SEED = Long.getLong("tests.seed", 1);
     private static final String DATABASE = "shop";
@@ -45,7 +51,7 @@ class MongoImportTest {
     private final List<SampledType> withKeyParts;
     private final HazelcastInstance member;
 
-    MongoImportTest() throws IOException {
+    ImportedTablesTest() throws IOException {
         String login = " LOGIN PASSWORD '" + server.password() + "'";
         server.execute(
                 "postgres",
@@ -62,7 +68,9 @@ class MongoImportTest {
                 CREATE TYPE order_line AS (item text, count int, extra json);
                 CREATE TABLE orders (id text PRIMARY KEY, note text, count bigint, day date, local timestamp,
                     token uuid, cost money, lines order_line[], grid int[]);
-                GRANT SELECT, INSERT, UPDATE, DELETE ON one_key, key_parts, orders TO throughline""");
+                CREATE TABLE notes (id bigint PRIMARY KEY, title text, amount bigint, body text);
+                CREATE TABLE visits (guest text, day date, count int, PRIMARY KEY (guest, day));
+                GRANT SELECT, INSERT, UPDATE, DELETE ON one_key, key_parts, orders, notes, visits TO throughline""");
         Path settings = Files.writeString(
                 folder.resolve("throughline.yaml"), """
                 members: 1
@@ -74,6 +82,8 @@ class MongoImportTest {
                   one_key: {table: public.one_key, value-format: json}
                   key_parts: {table: public.key_parts, value-format: json}
                   orders: {table: public.orders, value-format: json}
+                  notes: {table: public.notes, value-format: json}
+                  visits: {table: public.visits, value-format: json}
                 """.formatted(server.passwordFile(), server.address()));
         member = Throughline.open(settings, new SimpleMeterRegistry()).join(OneServerGrid.alone("mongo"));
         Files.writeString(folder.resolve("hazelcast.yaml"), """
@@ -95,6 +105,57 @@ class MongoImportTest {
     void random_tables_have_the_same_rows_in_every_form() throws IOException {
         assertRandomRowsArrive("one_key", withOneKey);
         assertRandomRowsArrive("key_parts", withKeyParts);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void random_tables_have_the_same_rows_in_every_dialect_of_csv(Dialect dialect) throws IOException {
+        String options = switch (dialect) {
+            case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> " --escapes";
+            case R -> "";
+            case PANDAS -> " --no-escapes";
+            case SQLCMD, SQLCMD_TRIMMED -> " --no-quotes";
+        };
+        Random seeded = new Random(SEED + dialect.name().hashCode());
+        List<Row> table = dialect.table(60, seeded);
+        Map<Long, Row> lastOfEachKey = new TreeMap<>();
+        table.forEach(row -> lastOfEachKey.put(row.id(), row));
+        server.execute(DATABASE, "DELETE FROM notes");
+
+        importCsv("notes" + options, dialect.write(table, seeded)).expect(ExitCode.DONE);
+
+        String stored = server.one(DATABASE, "SELECT json_agg(notes ORDER BY id) FROM notes");
+        assertThat(Json.MAPPER.readValue(stored, Row[].class))
+                .as("seed %d", SEED)
+                .containsExactlyElementsOf(lastOfEachKey.values());
+    }
+
+    @Test
+    void the_csv_of_mongoexport_has_the_same_ids_as_its_json() throws IOException {
+        String id = "5ca4bbc7a2dd94ee5816238c";
+
+        importCsv("orders --key-column _id", "_id,note\nObjectId(" + id + "),ObjectId(" + id + ")\n")
+                .expect(ExitCode.DONE);
+
+        assertThat(server.one(DATABASE, "SELECT note FROM orders WHERE id = '" + id + "'"))
+                .isEqualTo(id);
+    }
+
+    @Test
+    void a_compound_id_fills_a_key_that_has_all_its_fields() throws IOException {
+        String documents = """
+                {"_id":{"day":{"$date":"2026-01-31T00:00:00Z"},"guest":{"$oid":"64b7f0c2a1d3e4f5a6b7c8d9"}},"count":1}
+                { "count":2, "_id" : { "guest":"b", "day":{"$date":{"$numberLong":"0"}} } }
+                {"_id":{"guest":"b","day":"1970-01-01","count":3}}
+                {"_id":{"guest":"b","day":"1970-01-01"},"guest":"c"}""";
+
+        Result result = importLines("visits --all-columns --skip-bad", List.of(documents));
+
+        assertThat(result.expect(ExitCode.DONE).err())
+                .containsPattern("line 3.*a column for each of its fields")
+                .containsPattern("line 4.*--ignore-column _id");
+        assertThat(rows("visits"))
+                .containsExactlyInAnyOrder("(64b7f0c2a1d3e4f5a6b7c8d9,2026-01-31,1)", "(b,1970-01-01,2)");
     }
 
     @Test
@@ -156,6 +217,7 @@ class MongoImportTest {
                 "__v":0                                                      | --ignore-column __v
                 "id":{"$symbol":"another"}                                   | must be the key
                 {"_id":{"$undefined":true}}                                  | undefined, but a key is
+                {"_id":{"a":1,"b":2}}                                        | A compound _id needs
                 [{"_id":"refused"}]                                          | without --jsonArray
                 """);
     }
@@ -228,6 +290,11 @@ class MongoImportTest {
     private Result importLines(String mapAndOptions, List<String> lines) throws IOException {
         return grid(
                 "import " + mapAndOptions + " " + Files.write(Files.createTempFile(folder, "mongo", ".json"), lines));
+    }
+
+    private Result importCsv(String mapAndOptions, String content) throws IOException {
+        Path file = Files.writeString(Files.createTempFile(folder, "table", ".csv"), content);
+        return grid("import " + mapAndOptions + " " + file);
     }
 
     private Result grid(String command) {
