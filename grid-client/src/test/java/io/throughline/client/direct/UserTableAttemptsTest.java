@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.partition.PartitionService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.client.Reading;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientMap;
 import io.throughline.client.ServedBy;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The writes of a resilient client to a user's table: attempts through a member, and direct writes. */
 @ExtendWith(SharedShards.class)
@@ -48,6 +51,12 @@ class UserTableAttemptsTest {
             + Shop.map("seats")
             + Shop.map("links")
             + Shop.map("logins")
+            + Shop.map("alerts", "key-column: [channel, urgent, country]")
+            + Shop.map("channels")
+            + Shop.map("countries")
+            + Shop.map("days")
+            + Shop.map("flags")
+            + Shop.map("initials")
             + Shop.map("tags", "key-column: slug");
 
     /** Within {@code attempts.max-clock-skew}, and long enough for a slow machine. */
@@ -79,6 +88,15 @@ class UserTableAttemptsTest {
                 CREATE TRIGGER tidy BEFORE INSERT OR UPDATE ON logins FOR EACH ROW EXECUTE FUNCTION tidy();
                 CREATE TABLE tags (
                     id integer GENERATED ALWAYS AS IDENTITY, name text DEFAULT 'New', slug text GENERATED ALWAYS AS (lower(name)) STORED UNIQUE);
+                CREATE TYPE channel AS ENUM ('mail', 'push', 'a "b"');
+                CREATE TABLE alerts (
+                    id serial PRIMARY KEY, country char(3), urgent boolean, channel channel, name text, UNIQUE (channel, urgent, country));
+                CREATE TABLE channels (id channel PRIMARY KEY, name text);
+                CREATE TABLE countries (id char(3) PRIMARY KEY, name text);
+                CREATE TABLE days (id date PRIMARY KEY, name text);
+                CREATE TABLE flags (id boolean PRIMARY KEY, name text);
+                CREATE TABLE initials (
+                    channel channel, initial char(2) GENERATED ALWAYS AS (left(name, 1)) STORED, name text, PRIMARY KEY (channel, initial));
                 CREATE TABLE tickets (id serial PRIMARY KEY)""");
         grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
         config = database.config(database.yaml() + MAPS);
@@ -252,6 +270,56 @@ class UserTableAttemptsTest {
             assertThatThrownBy(() -> seats.putAllDirect(Map.of(misspelt, named("x"))))
                     .hasMessageContainingAll("KEY_INVALID", seat(1, "a"));
             assertThat(seats("[ab]")).containsExactly("1a direct", "1b all", "2a each", "2b replaced");
+        }
+    }
+
+    /** All names begin with the letter that the table {@code initials} has in its keys. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            alerts    | ["mail", true, "de"] | ["mail", false, "de"] | ["mail", true, "de "] | ["fax", true, "de"] | value for enum
+            channels  | a "b"                | mail                  |                       | MAIL                | value for enum
+            countries | de                   | deu                   | `de `                 | deut                | the 3 characters
+            days      | 2026-01-31           | infinity              | ` 2026-01-31`         | 2026-02-30          | is no date
+            flags     | true                 | false                 | t                     | maybe               | is no boolean
+            initials  | ["mail", "n"]        | ["a \\"b\\"", "n"]    | ["mail", "n "]        | ["push", "x"]       | does not generate
+            """)
+    void members_and_shards_agree_on_the_row_of_each_type_of_key(
+            String table, String key, String neighbour, @Nullable String misspelt, String impossible, String reason) {
+        String names = "SELECT name FROM shop." + table + " ORDER BY name";
+        IMap<String, HazelcastJsonValue> members = grid.member(0).getMap(table);
+        try (ResilientGrid resilient = openResilient()) {
+            ResilientMap<HazelcastJsonValue> map = resilient.map(table);
+
+            assertThat(map.put(neighbour, named("n0"))).isEqualTo(ServedBy.CACHE);
+            var outcomes = map.putEach(Map.of(key, named("n1"), impossible, named("n9")));
+            assertThat(Objects.requireNonNull(outcomes.get(key)).orThrow()).isEqualTo(ServedBy.CACHE);
+            assertThatThrownBy(Objects.requireNonNull(outcomes.get(impossible))::orThrow).hasMessageContainingAll("REFUSED", reason);
+            assertThat(map.get(key)).isEqualTo(new Reading<>(members.get(key), ServedBy.CACHE));
+            assertThat(shop.query(names)).containsExactly("n0", "n1");
+
+            assertThat(map.putAllDirect(Map.of(key, named("n2")))).containsEntry(key, ServedBy.SHARD);
+            HazelcastJsonValue row = members.get(key);
+            assertThat(row).asString().contains("n2");
+            assertThat(map.getAllDirect(List.of(key, neighbour)))
+                    .containsEntry(key, new Reading<>(row, ServedBy.SHARD))
+                    .containsEntry(neighbour, new Reading<>(members.get(neighbour), ServedBy.SHARD));
+            assertThat(map.putIfAbsent(key, named("n9")).current()).isEqualTo(row);
+            assertThat(map.replace(neighbour, row, named("n9")).applied()).isFalse();
+            assertThat(map.replace(key, row, row).applied()).isTrue();
+            assertThat(map.replace(key, row, named("n3")).applied()).isTrue();
+            assertThat(shop.query(names)).containsExactly("n0", "n3");
+            map.remove(key);
+            assertThat(map.get(key).value()).isNull();
+            assertThat(map.putIfAbsent(key, named("n4")).applied()).isTrue();
+
+            assertThatThrownBy(() -> map.putAllDirect(Map.of(impossible, named("n9")))).hasMessageContaining(reason);
+            assertThatThrownBy(() -> map.putIfAbsent(impossible, named("n9"))).hasMessageContainingAll("REFUSED", reason);
+            if (misspelt != null) {
+                assertThatThrownBy(() -> map.get(misspelt)).hasMessageContaining("must be spelt");
+                assertThatThrownBy(() -> map.put(misspelt, named("n9"))).hasMessageContaining("must be spelt");
+                assertThatThrownBy(() -> map.remove(misspelt)).hasMessageContaining("must be spelt");
+            }
+            assertThat(shop.query(names)).containsExactly("n0", "n4");
         }
     }
 
