@@ -9,7 +9,8 @@ import java.sql.SQLException;
  * What the catalog says about a watched table. Triggers miss what DDL does to rows, and they can be switched off, so members compare this
  * once a second.
  *
- * @param fingerprint changes with the table's files, columns, partitions and triggers, also if a trigger is disabled and enabled again
+ * @param fingerprint changes with the table's files, columns, enum labels, partitions and triggers, also if a trigger is disabled and
+ *     enabled again
  * @param watched whether every update and delete fires a trigger of ours
  */
 public record TableCatalog(String fingerprint, boolean watched) {
@@ -17,13 +18,24 @@ public record TableCatalog(String fingerprint, boolean watched) {
     /**
      * Takes no lock on the table, as pg_partition_tree would. In tgtype, 1 is FOR EACH ROW, 8 is DELETE and 16 is UPDATE. A subscription fires
      * only row triggers that are enabled ALWAYS.
+     *
+     * <p>Renaming an enum's label changes keys and values without a write. The enum may lie at any depth of domains, arrays, composite
+     * types and ranges.
      */
     private static final String QUERY = """
             WITH RECURSIVE tree (relation) AS (
                 SELECT to_regclass(?)::oid
                 UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = relation AND NOT inhdetachpending
+            ), used (type) AS (
+                SELECT reltype FROM pg_class WHERE oid = to_regclass(?)
+                UNION SELECT unnest((
+                    SELECT ARRAY[typelem, typbasetype]
+                        || ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = typrelid AND attnum > 0)
+                        || ARRAY(SELECT rngsubtype FROM pg_range WHERE type IN (rngtypid, rngmultitypid))
+                    FROM pg_type WHERE oid = type)) FROM used
             ), noting AS (SELECT oid, prosrc FROM pg_proc WHERE oid = to_regproc(?))
             SELECT md5(concat_ws('/', (SELECT prosrc FROM noting), pg_relation_filenode('throughline.change'),
+                    ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = ANY (ARRAY(SELECT type FROM used)) ORDER BY oid),
                     string_agg(concat_ws(',', class.oid, relfilenode, triggers.versions, columns.types), ';' ORDER BY class.oid))),
                 coalesce(bool_and(coalesce(triggers.events, 0) & 24 = 24), false)
             FROM tree JOIN pg_class AS class ON class.oid = relation,
@@ -36,14 +48,13 @@ public record TableCatalog(String fingerprint, boolean watched) {
                 FROM pg_trigger WHERE tgrelid = relation AND tgfoid = (SELECT oid FROM noting)) AS triggers,
             LATERAL (
                 SELECT string_agg(concat_ws(' ', attname, atttypid, atttypmod,
-                    (SELECT oid FROM pg_attrdef WHERE adrelid = relation AND adnum = attnum),
-                    (SELECT string_agg(enumlabel, ' ' ORDER BY oid) FROM pg_enum WHERE enumtypid IN (atttypid, typelem, typbasetype))),
+                    (SELECT oid FROM pg_attrdef WHERE adrelid = relation AND adnum = attnum)),
                     ' ' ORDER BY attnum) AS types
-                FROM pg_attribute LEFT JOIN pg_type ON pg_type.oid = atttypid WHERE attrelid = relation AND attnum > 0) AS columns""";
+                FROM pg_attribute WHERE attrelid = relation AND attnum > 0) AS columns""";
 
     public static TableCatalog read(Connection connection, GridMapConfig map) throws SQLException {
         try {
-            return Queries.prepared(connection, QUERY, map.table(), ChangeNotes.function(map))
+            return Queries.prepared(connection, QUERY, map.table(), map.table(), ChangeNotes.function(map))
                     .one(row -> new TableCatalog(row.getString(1), row.getBoolean(2)));
         } catch (SQLException failure) {
             // A schema that is closed to the members must not stop the feed of the other tables.

@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -115,6 +116,38 @@ class ChangeReaderTest {
         shop.execute("DROP TABLE throughline.change; " + update);
         SchemaMigration.removeTriggers(config, owner);
         assertThat(shop.query(TRIGGERS)).isEmpty();
+    }
+
+    @Test
+    void a_renamed_label_changes_the_fingerprint_however_deep_its_enum_lies(GridDatabase database) throws SQLException {
+        List<String> enums = List.of("plain", "in_key", "in_array", "in_record", "in_range", "unused");
+        Shop shop = Shop.create(database, "CREATE TABLE items ()");
+        enums.forEach(name -> shop.execute("CREATE TYPE shop." + name + " AS ENUM ('old')"));
+        shop.execute("""
+                CREATE DOMAIN shop.way AS shop.in_key;
+                CREATE DOMAIN shop.known_way AS shop.way NOT NULL;
+                CREATE DOMAIN shop.ways AS shop.in_array[];
+                CREATE TYPE shop.step AS (way shop.in_record);
+                CREATE TYPE shop.span AS RANGE (subtype = shop.in_range);
+                ALTER TABLE shop.items ADD id shop.known_way PRIMARY KEY,
+                    ADD way shop.plain, ADD ways shop.ways, ADD step shop.step, ADD span shop.span;
+                GRANT USAGE ON SCHEMA shop TO throughline_owner;
+                GRANT TRIGGER ON shop.items TO throughline_owner""");
+        GridConfig config = database.config(database.yaml() + Shop.map("items", "outside-writes: seen-at-once"));
+        SchemaMigration.migrate(config);
+        GridMapConfig items = UserTables.lookUp(config).map("items").orElseThrow();
+
+        List<String> unnoticed = new ArrayList<>();
+        try (Connection connection = database.connect(Shop.SHARD)) {
+            for (String name : enums) {
+                TableCatalog before = TableCatalog.read(connection, items);
+                shop.execute("ALTER TYPE shop." + name + " RENAME VALUE 'old' TO 'new'");
+                if (TableCatalog.read(connection, items).equals(before)) {
+                    unnoticed.add(name);
+                }
+            }
+        }
+        assertThat(unnoticed).containsExactly("unused");
     }
 
     @Test
