@@ -5,7 +5,7 @@ import os
 import subprocess
 import uuid
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta, timezone
 from itertools import count
 from pathlib import Path
@@ -32,7 +32,9 @@ from throughline.attempt import AttemptEnvelope
 from throughline.breaker import Breaker
 from throughline.operation import Verb
 from throughline.sending import Sending
+from throughline.settings import Settings
 from throughline.statements import Kind
+from throughline.table_lookup import look_up
 
 SHARD = "shard-2"
 
@@ -62,6 +64,10 @@ CREATE TYPE channel AS ENUM ('mail', 'push');
 CREATE TABLE links (country char(3), urgent boolean, channel channel, amount integer, UNIQUE (channel, urgent, country));
 CREATE TABLE countries (code char(3) PRIMARY KEY, amount integer);
 CREATE TABLE days (day date PRIMARY KEY, amount integer);
+CREATE TABLE indexed (a integer, b integer, c integer, d text,
+    UNIQUE (a, b) INCLUDE (c), UNIQUE (b, a) INCLUDE (d) DEFERRABLE, UNIQUE (b, d));
+CREATE UNIQUE INDEX ON indexed (c, d COLLATE "POSIX");
+CREATE UNIQUE INDEX ON indexed (d COLLATE "POSIX");
 GRANT ALL ON ALL TABLES IN SCHEMA public TO throughline;
 GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO throughline;
 GRANT USAGE ON SCHEMA public TO throughline;
@@ -316,6 +322,22 @@ def test_what_the_table_or_the_map_does_not_allow_is_refused(resilient, key):
         resilient.map("names").remove(key)
     with pytest.raises(SettingsError, match="value-format columns"):
         resilient.map("records")
+
+
+def test_the_client_accepts_the_same_unique_indexes_as_the_members(shop):
+    settings = Settings.read(shop.settings_file)
+    links = settings.map("links")
+
+    def key_of(columns: str) -> list[str]:
+        table = replace(links.user_table, name="indexed", key_column=columns)
+        return [part.name for part in look_up(settings, links, table).shape.key_parts]
+
+    assert key_of("b,d") == ["b", "d"]
+    assert key_of("d") == ["d"]
+    with pytest.raises(SettingsError, match="no deferrable index may have the same columns"):
+        key_of("a,b")
+    with pytest.raises(SettingsError, match="must have their collations"):
+        key_of("c,d")
 
 
 @pytest.fixture(params=list(ServedBy))

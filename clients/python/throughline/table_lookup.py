@@ -1,6 +1,6 @@
 """Looks a user's table up in its shard's catalog, as UserTableCatalog.java does.
 
-Members judge whether a table fits, and do not start if it does not. The client only refuses a key that could reach the wrong row.
+Members judge whether a table fits, and take its map out of service if it does not. The client repeats their rules for the key.
 """
 
 from __future__ import annotations
@@ -71,11 +71,13 @@ SELECT DISTINCT ON (attnum) attname AS name,
 FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
 ORDER BY attnum, depth DESC"""
 
-# An expression has no attribute, so its index fails the count.
+# UserTableCatalog.java explains which indexes are left out.
 _UNIQUE_INDEXES = """
-SELECT array_agg(attname::text ORDER BY place) FROM pg_index, generate_series(0, indnkeyatts - 1) AS place, pg_attribute
+SELECT array_agg(attname::text ORDER BY place) FROM pg_index AS own, generate_series(0, indnkeyatts - 1) AS place, pg_attribute
 WHERE indrelid = %s::oid AND indisunique AND indisvalid AND indimmediate AND indpred IS NULL
-    AND attrelid = indrelid AND attnum = indkey[place]
+    AND attrelid = indrelid AND attnum = indkey[place] AND (indnkeyatts = 1 OR indisprimary OR (attcollation = indcollation[place]
+        AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = own.indrelid AND indisunique AND NOT indimmediate
+            AND indkey[0:indnkeyatts - 1] @> own.indkey[0:indnkeyatts - 1] AND indnkeyatts = own.indnkeyatts)))
 GROUP BY indexrelid, indnkeyatts HAVING count(*) = indnkeyatts"""
 
 _KEY_FORMATS = {
@@ -126,7 +128,8 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
     if not keys or len(keys) < len(names) or not (is_view or (names,) in connection.execute(_UNIQUE_INDEXES, [oid]).fetchall()):
         raise SettingsError(
             f"{where}: the key of {table.name} must be the columns of a unique index that is neither partial nor deferrable, in its order."
-            " They may be whole numbers, UUIDs, booleans, enums, dates, timestamps, and texts with a deterministic collation."
+            " An index of several columns must have their collations, and no deferrable index may have the same columns."
+            " The columns may be whole numbers, UUIDs, booleans, enums, dates, timestamps, and texts with a deterministic collation."
             " Set key-column as the members do."
         )
     for (zone,) in connection.execute(_CLIENTS_ZONE):

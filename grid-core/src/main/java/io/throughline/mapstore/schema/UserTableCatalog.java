@@ -101,15 +101,15 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes, Li
 
     /**
      * An expression has no attribute, so its index fails the count. So does an index of several columns with other collations than theirs,
-     * which no lookup would use. ON CONFLICT refuses an index with a deferrable twin. Released versions accept both for one column,
-     * and for a primary key.
+     * which no lookup would use. ON CONFLICT refuses an index with a deferrable twin, whatever columns either has under INCLUDE
+     * ({@code infer_arbiter_indexes} in plancat.c). Released versions accept both for one column, and for a primary key.
      */
     private static final String UNIQUE_INDEXES = """
             SELECT array_agg(attname::text ORDER BY place) FROM pg_index AS own, generate_series(0, indnkeyatts - 1) AS place, pg_attribute
             WHERE indrelid = ?::oid AND indisunique AND indisvalid AND indimmediate AND indpred IS NULL
                 AND attrelid = indrelid AND attnum = indkey[place] AND (indnkeyatts = 1 OR indisprimary OR (attcollation = indcollation[place]
                     AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = own.indrelid AND indisunique AND NOT indimmediate
-                        AND indkey::int2[] @> own.indkey::int2[] AND indnkeyatts = own.indnkeyatts)))
+                        AND indkey[0:indnkeyatts - 1] @> own.indkey[0:indnkeyatts - 1] AND indnkeyatts = own.indnkeyatts)))
             GROUP BY indexrelid, indnkeyatts HAVING count(*) = indnkeyatts ORDER BY bool_and(attnotnull) DESC, indexrelid""";
 
     /** The role may not exist yet. An identity column needs no right on its sequence, and a serial column does. */

@@ -46,6 +46,9 @@ class UserTablesTest {
                 CREATE UNIQUE INDEX ON links (b, c) WHERE a > 0;
                 CREATE UNIQUE INDEX ON links (c, d, abs(a));
                 CREATE UNIQUE INDEX ON links (a, d COLLATE "POSIX");
+                CREATE TABLE twins (a integer, b integer, c integer,
+                    UNIQUE (a, b) INCLUDE (c), UNIQUE (b, a) DEFERRABLE);
+                CREATE TABLE apart (LIKE twins, UNIQUE (a, b), UNIQUE (a, c) INCLUDE (b) DEFERRABLE);
                 CREATE TABLE pairs (a integer, b integer, PRIMARY KEY (a, b));
                 CREATE TABLE deferred (a integer, b integer, PRIMARY KEY (a, b) DEFERRABLE);
                 CREATE TABLE unfinished (a integer NOT NULL, b integer NOT NULL) PARTITION BY RANGE (a);
@@ -87,6 +90,7 @@ class UserTablesTest {
             table: shop.links, key-column: [b, a]         | in another order. Write key-column: [a, b]
             table: shop.links, key-column: [a, b, c]      | CREATE UNIQUE INDEX ON "shop"."links" ("a", "b", "c")
             table: shop.links, key-column: [a, c]         | Drop any deferrable one
+            table: shop.twins, key-column: [a, b]         | Drop any deferrable one
             table: shop.links, key-column: [b, c]         | without a unique index
             table: shop.links, key-column: [c, d]         | without a unique index
             table: shop.links, key-column: [a, d]         | the columns' collations
@@ -136,6 +140,7 @@ class UserTablesTest {
             table: shop.good, key-column: padded   | "shop"."good"     | TEXT
             table: shop.good, key-column: [id]     | "shop"."good"     | LONG
             table: shop.links, key-column: [a, b]  | "shop"."links"    | TEXT
+            table: shop.apart, key-column: [a, b]  | "shop"."apart"    | TEXT
             table: shop.pairs                      | "shop"."pairs"    | TEXT
             table: shop.Capitals                   | "shop"."Capitals" | INTEGER
             table: 'shop."Capitals"'               | "shop"."Capitals" | INTEGER
