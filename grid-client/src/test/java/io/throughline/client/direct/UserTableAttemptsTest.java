@@ -293,7 +293,8 @@ class UserTableAttemptsTest {
             assertThat(map.put(neighbour, named("n0"))).isEqualTo(ServedBy.CACHE);
             var outcomes = map.putEach(Map.of(key, named("n1"), impossible, named("n9")));
             assertThat(Objects.requireNonNull(outcomes.get(key)).orThrow()).isEqualTo(ServedBy.CACHE);
-            assertThatThrownBy(Objects.requireNonNull(outcomes.get(impossible))::orThrow).hasMessageContainingAll("REFUSED", reason);
+            assertThatThrownBy(Objects.requireNonNull(outcomes.get(impossible))::orThrow)
+                    .hasMessageContainingAll("REFUSED", reason);
             assertThat(map.get(key)).isEqualTo(new Reading<>(members.get(key), ServedBy.CACHE));
             assertThat(shop.query(names)).containsExactly("n0", "n1");
 
@@ -312,8 +313,10 @@ class UserTableAttemptsTest {
             assertThat(map.get(key).value()).isNull();
             assertThat(map.putIfAbsent(key, named("n4")).applied()).isTrue();
 
-            assertThatThrownBy(() -> map.putAllDirect(Map.of(impossible, named("n9")))).hasMessageContaining(reason);
-            assertThatThrownBy(() -> map.putIfAbsent(impossible, named("n9"))).hasMessageContainingAll("REFUSED", reason);
+            assertThatThrownBy(() -> map.putAllDirect(Map.of(impossible, named("n9"))))
+                    .hasMessageContaining(reason);
+            assertThatThrownBy(() -> map.putIfAbsent(impossible, named("n9")))
+                    .hasMessageContainingAll("REFUSED", reason);
             if (misspelt != null) {
                 assertThatThrownBy(() -> map.get(misspelt)).hasMessageContaining("must be spelt");
                 assertThatThrownBy(() -> map.put(misspelt, named("n9"))).hasMessageContaining("must be spelt");

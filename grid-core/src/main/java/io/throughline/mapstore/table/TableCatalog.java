@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * What the catalog says about a watched table. Triggers miss what DDL does to rows, and they can be switched off, so members compare this
  * once a second.
  *
- * @param fingerprint changes with the table's files, columns, enum labels, partitions and triggers, also if a trigger is disabled and
+ * @param fingerprint changes with the table's files, columns, types, partitions and triggers, also if a trigger is disabled and
  *     enabled again
  * @param watched whether every update and delete fires a trigger of ours
  */
@@ -19,8 +19,8 @@ public record TableCatalog(String fingerprint, boolean watched) {
      * Takes no lock on the table, as pg_partition_tree would. In tgtype, 1 is FOR EACH ROW, 8 is DELETE and 16 is UPDATE. A subscription fires
      * only row triggers that are enabled ALWAYS.
      *
-     * <p>Renaming an enum's label changes keys and values without a write. The enum may lie at any depth of domains, arrays, composite
-     * types and ranges.
+     * <p>Altering an enum or a composite type changes keys and values without a write. That type may lie at any depth of domains,
+     * arrays, composite types and ranges.
      */
     private static final String QUERY = """
             WITH RECURSIVE tree (relation) AS (
@@ -36,6 +36,8 @@ public record TableCatalog(String fingerprint, boolean watched) {
             ), noting AS (SELECT oid, prosrc FROM pg_proc WHERE oid = to_regproc(?))
             SELECT md5(concat_ws('/', (SELECT prosrc FROM noting), pg_relation_filenode('throughline.change'),
                     ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = ANY (ARRAY(SELECT type FROM used)) ORDER BY oid),
+                    ARRAY(SELECT (attname, atttypid) FROM pg_attribute WHERE attnum > 0 AND attrelid = ANY (ARRAY(
+                        SELECT typrelid FROM pg_type WHERE oid = ANY (ARRAY(SELECT type FROM used)))) ORDER BY attrelid, attnum),
                     string_agg(concat_ws(',', class.oid, relfilenode, triggers.versions, columns.types), ';' ORDER BY class.oid))),
                 coalesce(bool_and(coalesce(triggers.events, 0) & 24 = 24), false)
             FROM tree JOIN pg_class AS class ON class.oid = relation,

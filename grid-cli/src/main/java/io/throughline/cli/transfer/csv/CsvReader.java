@@ -252,8 +252,9 @@ public final class CsvReader implements EntryReader {
                     "the header comes again; remove it, or put quotes around its key alone if it is an entry");
         }
         if (SqlcmdLayout.mayUnderlineExport(first)) {
-            sayUnlessSurveying("line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
-                    + " '---' from the map, and pass --no-quotes --restart");
+            sayUnlessSurveying(
+                    "line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
+                            + " '---' from the map, and pass --no-quotes --restart");
         }
         List<CsvField> fields = mongoCells.unwrapped(first.number(), record.fields());
         CsvField key = fields.get(header.key());

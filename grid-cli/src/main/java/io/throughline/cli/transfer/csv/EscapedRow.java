@@ -25,9 +25,10 @@ final class EscapedRow {
     private static final String NO_ESCAPE = "has a backslash that begins no escape of PostgreSQL's COPY or of MySQL;"
             + " --no-escapes takes backslashes as they stand";
 
-    private static final String OCTAL_OR_NUL = "has \\0 before a digit, which is an octal byte for PostgreSQL's COPY and"
-            + " a NUL for MySQL. Write the byte in hexadecimal, as \\x0a for \\012, or have MySQL write the file with"
-            + " ENCLOSED BY '\"' and pass --quotes";
+    private static final String OCTAL_OR_NUL =
+            "has \\0 before a digit, which is an octal byte for PostgreSQL's COPY and"
+                    + " a NUL for MySQL. Write the byte in hexadecimal, as \\x0a for \\012, or have MySQL write the file with"
+                    + " ENCLOSED BY '\"' and pass --quotes";
     private static final String NO_TEXT = "has octal or hexadecimal escapes that are a NUL or not UTF-8; correct them,"
             + " or pass --no-escapes to take backslashes as they stand";
 

@@ -46,7 +46,10 @@ final class MongoCells {
         for (int place : places) {
             CsvField cell = row.get(place);
             String text = cell.text();
-            if (hasId && !cell.quoted() && takesText(place) && OBJECT_ID.matcher(text).matches()) {
+            if (hasId
+                    && !cell.quoted()
+                    && takesText(place)
+                    && OBJECT_ID.matcher(text).matches()) {
                 cells.set(place, new CsvField(text.substring(PREFIX.length(), text.length() - 1), false));
                 sayUnwrapped(line, text);
             } else if (!saidKept.get(place) && hasWrapper(place, text)) {

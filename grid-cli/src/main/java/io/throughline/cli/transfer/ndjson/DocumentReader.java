@@ -76,8 +76,10 @@ public final class DocumentReader implements EntryReader {
             int start = (int) parser.currentTokenLocation().getCharOffset();
             parser.nextToken();
             if (keyFields.contains(field)) {
-                require(!parts.containsKey(field), "'" + field + "' comes a second time"
-                        + (rows == null ? "" : ". If a compound _id repeats it, pass --ignore-column _id"));
+                require(
+                        !parts.containsKey(field),
+                        "'" + field + "' comes a second time"
+                                + (rows == null ? "" : ". If a compound _id repeats it, pass --ignore-column _id"));
                 parts.put(
                         field,
                         rows == null

@@ -119,7 +119,7 @@ class ChangeReaderTest {
     }
 
     @Test
-    void a_renamed_label_changes_the_fingerprint_however_deep_its_enum_lies(GridDatabase database) throws SQLException {
+    void an_altered_type_changes_the_fingerprint_however_deep_it_lies(GridDatabase database) throws SQLException {
         List<String> enums = List.of("plain", "in_key", "in_array", "in_record", "in_range", "unused");
         Shop shop = Shop.create(database, "CREATE TABLE items ()");
         enums.forEach(name -> shop.execute("CREATE TYPE shop." + name + " AS ENUM ('old')"));
@@ -137,17 +137,20 @@ class ChangeReaderTest {
         SchemaMigration.migrate(config);
         GridMapConfig items = UserTables.lookUp(config).map("items").orElseThrow();
 
+        List<String> changes = new ArrayList<>(List.of(
+                "step ADD ATTRIBUTE size int", "step RENAME ATTRIBUTE size TO length", "step DROP ATTRIBUTE length"));
+        enums.forEach(name -> changes.add(name + " RENAME VALUE 'old' TO 'new'"));
         List<String> unnoticed = new ArrayList<>();
         try (Connection connection = database.connect(Shop.SHARD)) {
-            for (String name : enums) {
+            for (String change : changes) {
                 TableCatalog before = TableCatalog.read(connection, items);
-                shop.execute("ALTER TYPE shop." + name + " RENAME VALUE 'old' TO 'new'");
+                shop.execute("ALTER TYPE shop." + change);
                 if (TableCatalog.read(connection, items).equals(before)) {
-                    unnoticed.add(name);
+                    unnoticed.add(change);
                 }
             }
         }
-        assertThat(unnoticed).containsExactly("unused");
+        assertThat(unnoticed).containsExactly("unused RENAME VALUE 'old' TO 'new'");
     }
 
     @Test

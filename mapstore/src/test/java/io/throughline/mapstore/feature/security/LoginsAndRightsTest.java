@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.security;
 
-import java.util.concurrent.CompletableFuture;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.SecureDatabase.passwordOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +49,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -132,7 +132,8 @@ class LoginsAndRightsTest {
     private String addUser(String name, String... grants) {
         secure.addUser(name, grants);
         Users users = ((Security) MemberSecurity.of(grid.member(0)).orElseThrow()).users();
-        await().until(() -> users.shards().stream().map(ShardGrants::readSoon).toList().stream().allMatch(CompletableFuture::join));
+        await().until(() -> users.shards().stream().map(ShardGrants::readSoon).toList().stream()
+                .allMatch(CompletableFuture::join));
         return name;
     }
 
@@ -488,8 +489,7 @@ class LoginsAndRightsTest {
 
     @Test
     void a_writer_has_the_everyday_calls() {
-        HazelcastInstance client =
-                clientOf(addUser("everyday", "SELECT, INSERT, UPDATE, DELETE ON sessions.entries"));
+        HazelcastInstance client = clientOf(addUser("everyday", "SELECT, INSERT, UPDATE, DELETE ON sessions.entries"));
         IMap<String, String> map = client.getMap("sessions");
         map.computeIfAbsent("day", key -> "a");
         map.compute("day", (key, value) -> value + "b");
@@ -581,8 +581,7 @@ class LoginsAndRightsTest {
         grid.kv().set("kept", "1");
         try (RawClient client = new RawClient(grid.member(0))) {
             client.send(
-                    client.login(addUser("hasty", "throughline_admins"), "wrong"),
-                    MapClearCodec.encodeRequest("kv"));
+                    client.login(addUser("hasty", "throughline_admins"), "wrong"), MapClearCodec.encodeRequest("kv"));
             client.awaitClosed();
         }
         assertThat(grid.kv().get("kept")).isEqualTo("1");
