@@ -299,7 +299,7 @@ class UserTableAttemptsTest {
             assertThat(shop.query(names)).containsExactly("n0", "n1");
 
             assertThat(map.putAllDirect(Map.of(key, named("n2")))).containsEntry(key, ServedBy.SHARD);
-            HazelcastJsonValue row = members.get(key);
+            HazelcastJsonValue row = Objects.requireNonNull(members.get(key));
             assertThat(row).asString().contains("n2");
             assertThat(map.getAllDirect(List.of(key, neighbour)))
                     .containsEntry(key, new Reading<>(row, ServedBy.SHARD))
