@@ -176,27 +176,31 @@ class MapOperations(Generic[V]):
         assert write.value is not None
         put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts, self._queues)
         cached = self._conversions.values.cached(write.value)
-        return self._members.put(put.start(cached, turn), route, write, cached)
+        put.if_intercepted = partial(self._members.put, route, write, cached)
+        return put.start(cached, turn)
 
     _put_of_many = timed(_put, "put")
 
     @timed_as("put")
     def _put_direct(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[ServedBy]":
         assert write.value is not None
-        cached = self._conversions.values.cached(write.value)
-        return self._members.put(ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues, turn), route, write, cached)
+        put = ShardWrite(route, self.fallbacks.timeouts)
+        put.if_intercepted = partial(self._members.put, route, write, self._conversions.values.cached(write.value))
+        return put.start(write, self._queues, turn)
 
     def _remove(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[ServedBy]":
         return ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues, turn)
 
     def _decide(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[Decision[V]]":
         decision = ResilientDecision(route, write, self._overlay, self._invalidations, self.fallbacks.timeouts, self._stored, Decision)
-        return self._members.decide(decision.start(turn), route, write)
+        decision.if_intercepted = partial(self._members.decide, route, write)
+        return decision.start(turn)
 
     def _get(self, key: object, caller: Hashable, direct: bool = False) -> "Future[Reading[V]]":
         route = self._route(Verb.LOAD, key)
         get: ResilientGet[V] = ResilientGet(route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
-        return self._members.get(self._calls.read(caller, route.operation.key, get.start_directly if direct else get.start), route)
+        get.if_intercepted = partial(self._members.get, route)
+        return self._calls.read(caller, route.operation.key, get.start_directly if direct else get.start)
 
     _get_of_many = timed(_get, "get")
 

@@ -3,19 +3,28 @@
 import time
 from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
-from typing import Callable, Generic, TypeVar
+from typing import Callable, Generic, Optional, TypeVar
 
 from throughline.errors import RefusedError, ThroughlineError
 from throughline.fallbacks import Route
+from throughline.futures import start_for
 from throughline.lane import LaneClosed, LaneFull
 from throughline.failures import Patience, RunAgain
 from throughline.sending import Sending
 
 R = TypeVar("R")
 
+INTERCEPTED = "MAP_INTERCEPTED"
+
 
 class Running(Generic[R]):
-    """Whatever goes wrong in a step of it ends it: no caller waits for ever."""
+    """Whatever goes wrong in a step of it ends it: no caller waits for ever.
+
+    Attributes:
+        if_intercepted: begins the call that gives the result if the map's interceptors keep this one from the shard. Set it before the start.
+    """
+
+    if_intercepted: "Optional[Callable[[], Future[R]]]" = None
 
     def __init__(self, route: Route):
         self.route = route
@@ -59,6 +68,9 @@ class Running(Generic[R]):
             self.result.set_result(result)
 
     def fail(self, error: BaseException) -> None:
+        if self.if_intercepted and isinstance(error, RefusedError) and error.code == INTERCEPTED:
+            start_for(self.result, self.if_intercepted)
+            return
         # The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
         if self.sending.last_arrival > time.monotonic() and not isinstance(error, RefusedError):
             self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self._fail_after_cutoff(error))

@@ -20,19 +20,17 @@ from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import Decision, Reading, ServedBy
-from throughline.running import Running
+from throughline.running import INTERCEPTED, Running
 from throughline.timeouts import Timeouts
 
 R = TypeVar("R")
-
-_CODE = "MAP_INTERCEPTED"
 
 # Other writers can meet a condition just after it has failed, but hardly so many times in a row.
 _TRIES = 30
 
 
 class ThroughMembers:
-    """Each method takes a call as it was begun, and passes every other outcome on. Thread-safe."""
+    """Thread-safe."""
 
     def __init__(self, cache: Cache, conversions: Conversions, invalidations: Invalidations, timeouts: Timeouts):
         self._cache = cache
@@ -40,14 +38,14 @@ class ThroughMembers:
         self._invalidations = invalidations
         self._timeouts = timeouts
 
-    def get(self, begun: Future[Reading[Any]], route: Route) -> Future[Reading[Any]]:
+    def get(self, route: Route) -> Future[Reading[Any]]:
         def ask() -> CacheFuture[Any]:
             return self._cache.get(route.operation.key).continue_with(lambda got: Reading(got.result(), ServedBy.CACHE))
 
         call: _MemberCall[Reading[Any]] = _MemberCall(route, self._timeouts)
-        return call.after(begun, ask)
+        return call.start(ask)
 
-    def put(self, begun: Future[ServedBy], route: Route, write: DirectWrite, value: Any) -> Future[ServedBy]:
+    def put(self, route: Route, write: DirectWrite, value: Any) -> Future[ServedBy]:
         """Takes the value as the cache has it."""
         call = _MemberWrite(route, self._timeouts, write, self._invalidations, ServedBy.CACHE)
 
@@ -55,9 +53,9 @@ class ThroughMembers:
             written = self._cache.set(route.operation.key, call.envelope(value), write.ttl_millis)
             return written.continue_with(lambda done: done.result() or ServedBy.CACHE)
 
-        return call.after(begun, ask)
+        return call.start(ask)
 
-    def decide(self, begun: Future[Decision[Any]], route: Route, write: DirectWrite) -> Future[Decision[Any]]:
+    def decide(self, route: Route, write: DirectWrite) -> Future[Decision[Any]]:
         applied: Decision[Any] = Decision(True, None)
         call = _MemberWrite(route, self._timeouts, write, self._invalidations, applied)
         key, cached = route.operation.key, self._conversions.values.cached
@@ -77,10 +75,10 @@ class ThroughMembers:
             if next(tries) < _TRIES:
                 return send(current)
             what = "the key reads as the expected value, but Hazelcast compares with the form that the interceptor has stored"
-            raise route.operation.refused(_CODE, what, "Use an entry processor.")
+            raise route.operation.refused(INTERCEPTED, what, "Use an entry processor.")
 
         # The row must decide, because memory may not have heard of a direct remove.
-        return call.after(begun, lambda: self._cache.evict(key).continue_with(send))
+        return call.start(lambda: self._cache.evict(key).continue_with(send))
 
 
 class _MemberCall(Running[R]):
@@ -88,18 +86,9 @@ class _MemberCall(Running[R]):
         super().__init__(route)
         self._timeouts = timeouts
 
-    def after(self, begun: Future[R], ask: Callable[[], CacheFuture[Any]]) -> Future[R]:
-        def ended(first: Future[R]) -> None:
-            error = first.exception()
-            if error is None:
-                self.succeed(first.result())
-            elif isinstance(error, RefusedError) and error.code == _CODE:
-                self._begin()
-                CacheTry(self).start(ask, self._timeouts)
-            else:
-                self.fail(error)
-
-        begun.add_done_callback(ended)
+    def start(self, ask: Callable[[], CacheFuture[Any]]) -> Future[R]:
+        self._begin()
+        CacheTry(self).start(ask, self._timeouts)
         return self.result
 
     def answered(self, answer: Any) -> None:
@@ -125,7 +114,7 @@ class _MemberCall(Running[R]):
 
     def _refusal(self, what: str) -> RefusedError:
         return self.route.operation.refused(
-            _CODE,
+            INTERCEPTED,
             f"the map has an interceptor, which only members can run, and the key's member {what}",
             "Try again when the key's member is well (docs/guides/interceptors.md).",
         )
