@@ -2,7 +2,8 @@
 
 import threading
 from concurrent.futures import Future
-from typing import Any, Callable, Optional, Protocol, Tuple, Union
+from functools import partial
+from typing import Any, Callable, Protocol, Union
 
 from hazelcast.future import Future as CacheFuture
 
@@ -32,7 +33,7 @@ class CacheTry:
     """Thread-safe."""
 
     def __init__(self, caller: Caller):
-        self._caller: Optional[Caller] = caller
+        self._caller = caller
         self._lock = threading.Lock()
         self._waiting = True
 
@@ -42,36 +43,30 @@ class CacheTry:
         except Exception as error:
             self._failed(error)
             return
-        future.add_done_callback(self._done)
-        if not future.done() and not timeouts.start(self._give_up):
+        is_timed = future.done() or timeouts.start(self._give_up)
+        future.add_done_callback(partial(self._done, timeouts))
+        if not is_timed:
             self._give_up()
 
-    def _done(self, future: Any) -> None:
+    def _done(self, timeouts: Timeouts, future: Any) -> None:
+        timeouts.cancel(self._give_up)
         error = future.exception()
         if error is None:
             self._answered(future.result())
         else:
             self._failed(error)
-        # The timeout keeps this a while longer, and need not keep the value.
-        self._caller = None
 
     def _answered(self, answer: Any) -> None:
-        caller, in_time = self._end()
-        if caller is not None:
-            (caller.answered if in_time else caller.answered_late)(answer)
+        (self._caller.answered if self._is_first() else self._caller.answered_late)(answer)
 
     def _failed(self, error: Exception) -> None:
-        caller, in_time = self._end()
-        if caller is not None:
-            (caller.failed if in_time else caller.failed_late)(error)
+        (self._caller.failed if self._is_first() else self._caller.failed_late)(error)
 
     def _give_up(self) -> None:
-        caller, in_time = self._end()
-        if caller is not None and in_time:
-            caller.given_up()
+        if self._is_first():
+            self._caller.given_up()
 
-    def _end(self) -> Tuple[Optional[Caller], bool]:
+    def _is_first(self) -> bool:
         with self._lock:
-            in_time = self._waiting
-            self._waiting = False
-            return self._caller, in_time
+            was_waiting, self._waiting = self._waiting, False
+            return was_waiting

@@ -3,8 +3,8 @@
 import logging
 import threading
 import time
-from collections import deque
-from typing import Callable, Deque, Tuple
+from collections import OrderedDict
+from typing import Callable
 
 _log = logging.getLogger("throughline")
 
@@ -14,21 +14,27 @@ class Timeouts:
 
     def __init__(self, seconds: float):
         self.seconds = seconds
-        self._due: Deque[Tuple[float, Callable[[], None]]] = deque()
+        self._due: "OrderedDict[Callable[[], None], float]" = OrderedDict()
+        self._is_idle = False
         self._changed = threading.Condition()
         self._closed = False
         self._thread = threading.Thread(target=self._run, name="throughline-timeouts", daemon=True)
         self._thread.start()
 
     def start(self, callback: Callable[[], None]) -> bool:
-        """False where this is closed: then it is not called back."""
+        """False where this is closed: then it is not called back. An equal callback must not be waiting already."""
         with self._changed:
             if self._closed:
                 return False
-            self._due.append((time.monotonic() + self.seconds, callback))
-            if len(self._due) == 1:
+            self._due[callback] = time.monotonic() + self.seconds
+            if self._is_idle:
                 self._changed.notify()
         return True
+
+    def cancel(self, callback: Callable[[], None]) -> None:
+        """Spares the thread a wake-up, for which it would take the GIL from the application. The callback may be running already."""
+        with self._changed:
+            self._due.pop(callback, None)
 
     def close(self) -> None:
         """What waits is called back at once: an outcome must not get lost."""
@@ -41,15 +47,17 @@ class Timeouts:
         while True:
             with self._changed:
                 while not self._closed and not self._due:
+                    self._is_idle = True
                     self._changed.wait()
+                    self._is_idle = False
                 if not self._due:
                     return
-                due, callback = self._due[0]
+                callback, due = next(iter(self._due.items()))
                 left = due - time.monotonic()
                 if left > 0 and not self._closed:
                     self._changed.wait(left)
                     continue
-                self._due.popleft()
+                del self._due[callback]
             try:
                 callback()
             except Exception:
