@@ -30,11 +30,11 @@ def test_small_batches_pause_only_while_a_loop_lags():
     clock = Clock()
     lag = LoopLag(clock)
     lag.note(0.001)
-    assert lag.pause_after(2) == 0
+    assert (lag.pause_after(2), lag.is_high) == (0, False)
     lag.note(10)
-    assert (lag.pause_after(2), lag.pause_after(100)) == (0.2, 0)
+    assert (lag.pause_after(2), lag.pause_after(100), lag.is_high) == (0.2, 0, True)
     clock.seconds += 2
-    assert lag.pause_after(2) == 0
+    assert (lag.pause_after(2), lag.is_high) == (0, False)
 
 
 def test_a_burst_of_thousands_is_not_refused(resilient: throughline.ResilientGrid, shards: Shards):

@@ -53,6 +53,36 @@ def test_one_call_a_second_is_a_probe():
     assert breaker.allows()
 
 
+def test_an_answer_to_a_call_from_before_it_opened_does_not_close_it():
+    clock = Clock()
+    breaker = opened(clock)
+    for _ in range(2):
+        breaker.succeeded()
+        assert not breaker.allows()
+        clock.seconds += 3
+        assert breaker.allows()
+        breaker.succeeded()
+        assert not breaker.is_open
+        for _ in range(3):
+            breaker.failed()
+
+
+def test_a_member_that_is_soon_slow_again_waits_longer_for_its_probe():
+    clock = Clock()
+    breaker = opened(clock)
+    waits = []
+    for well_for in (9, 11, 0, 0):
+        since = clock.seconds
+        while not breaker.allows():
+            clock.seconds += 0.5
+        waits.append(clock.seconds - since)
+        breaker.succeeded()
+        clock.seconds += well_for
+        for _ in range(3):
+            breaker.failed()
+    assert waits == [1, 3, 1, 3]
+
+
 def test_a_probe_that_says_nothing_is_followed_by_another():
     clock = Clock()
     breaker = opened(clock)

@@ -9,6 +9,7 @@ from typing import Iterator
 import pytest
 import throughline
 from throughline import ServedBy
+from throughline.loop_lag import LoopLag
 
 from conftest import Open, fresh_key, from_new_thread
 from grid_under_test import GridUnderTest
@@ -107,8 +108,12 @@ def test_a_call_is_not_refused_for_its_own_size(open_resilient: Open):
     assert ServedBy.SHARD in {reading.served_by for reading in found.values()}
 
 
-def test_a_slow_shard_is_not_its_members_fault(open_resilient: Open, grid: GridUnderTest, shards: Shards):
-    """Where the fallback is slow as well, the cache is asked again the next time."""
+@pytest.mark.parametrize("client_lags", [False, True], ids=["idle client", "lagging client"])
+def test_a_slow_shard_is_not_its_members_fault(
+    open_resilient: Open, grid: GridUnderTest, shards: Shards, monkeypatch: pytest.MonkeyPatch, client_lags: bool
+):
+    """Where the fallback is slow as well, the cache is asked again the next time. A lagging client cannot tell who is slow."""
+    monkeypatch.setattr(LoopLag, "is_high", client_lags)
     # A fallback that waits for a connection, and not for the row, is quick at its shard when its turn comes.
     resilient = open_resilient(fallback={"connections": 6})
     map = resilient.map("kv")
@@ -123,5 +128,5 @@ def test_a_slow_shard_is_not_its_members_fault(open_resilient: Open, grid: GridU
             assert not any(put.done() for put in puts)
         for put in puts:
             put.result(PATIENCE)
-    assert resilient._fallbacks.breakers.open == 0
+    assert resilient._fallbacks.breakers.open == int(client_lags)
     eventually(lambda: map.put(key, "after") is ServedBy.CACHE)

@@ -1,6 +1,7 @@
 """Which members are known to be slow, so that the wait for them is not paid each time."""
 
 import logging
+import math
 import threading
 from collections import deque
 from enum import Enum
@@ -11,6 +12,10 @@ _CALLS = 6
 _FAILURES_TO_OPEN = 3
 _PROBE_SECONDS = 1.0
 _KEPT_SECONDS = 60.0
+
+# A member that is slow again so soon is usually short of processor time. It answers a lone probe, but not all calls, so it gets a rest.
+_RELAPSE_SECONDS = 10.0
+_REST_SECONDS = 3.0
 
 _log = logging.getLogger("throughline")
 
@@ -37,6 +42,8 @@ class Breaker:
         self._failures: Deque[bool] = deque(maxlen=_CALLS)
         self._open = False
         self._next_probe = 0.0
+        self._has_probed = False
+        self._closed_at = -math.inf
 
     @property
     def is_open(self) -> bool:
@@ -51,13 +58,16 @@ class Breaker:
             if now < self._next_probe:
                 return False
             self._next_probe = now + _PROBE_SECONDS
+            self._has_probed = True
             return True
 
     def succeeded(self) -> None:
+        """Calls that were under way when it opened do not close it, because a slow member still answers some of them in time."""
         with self._lock:
             self._failures.append(False)
-            if self._open:
-                self._open = False
+            if self._has_probed:
+                self._open = self._has_probed = False
+                self._closed_at = self._clock()
                 self._failures.clear()
                 _log.info("%s answers again: they go through the cache", self._name)
 
@@ -66,7 +76,8 @@ class Breaker:
             self._failures.append(True)
             if not self._open and sum(self._failures) >= _FAILURES_TO_OPEN:
                 self._open = True
-                self._next_probe = self._clock() + _PROBE_SECONDS
+                now = self._clock()
+                self._next_probe = now + (_REST_SECONDS if now - self._closed_at < _RELAPSE_SECONDS else _PROBE_SECONDS)
                 _log.warning("%s is slow: they go straight to the shard", self._name)
 
 

@@ -14,6 +14,7 @@ from collections.abc import Callable
 ENOUGH_ROWS = 32
 
 _IDLE_LAG = 0.002
+_BUSY_LAG = 0.02
 _PAUSE_PER_LAG = 4
 _LONGEST_PAUSE = 0.2
 _VALID_SECONDS = 1.0
@@ -32,11 +33,17 @@ class LoopLag:
         self._average += _WEIGHT * (min(seconds, _LONGEST_PAUSE) - self._average)
         self._noted = self._clock()
 
+    @property
+    def is_high(self) -> bool:
+        return self._seconds() > _BUSY_LAG
+
     def pause_after(self, rows: int) -> float:
         """Returns the seconds for which the next batch should fill."""
-        if rows >= ENOUGH_ROWS or self._clock() - self._noted > _VALID_SECONDS:
-            return 0.0
-        return min(_PAUSE_PER_LAG * self._average, _LONGEST_PAUSE) if self._average > _IDLE_LAG else 0.0
+        lag = self._seconds()
+        return min(_PAUSE_PER_LAG * lag, _LONGEST_PAUSE) if rows < ENOUGH_ROWS and lag > _IDLE_LAG else 0.0
+
+    def _seconds(self) -> float:
+        return self._average if self._clock() - self._noted <= _VALID_SECONDS else 0.0
 
 
 # There is one for the process, as there is one GIL.

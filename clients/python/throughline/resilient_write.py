@@ -13,6 +13,7 @@ from throughline.errors import UnknownOutcomeError
 from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
 from throughline.key_order import Turn
+from throughline.loop_lag import LOOP_LAG
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import ServedBy
 from throughline.overlay import Overlay
@@ -239,7 +240,8 @@ class ResilientPut(Running[ServedBy]):
         self.guarded(lambda: self.let_in(attempted, lambda: self._queues.add(pending, attempted)))
 
     def written(self, round_trip: float, told: "Future[None]") -> None:
-        if self._member_was_slow and round_trip < self._timeouts.seconds:
+        # Every shard seems slow to a process that is short of processor time, and that process can least afford to send puts twice.
+        if self._member_was_slow and (round_trip < self._timeouts.seconds or LOOP_LAG.is_high):
             self._breaker.failed()
         self.succeed(ServedBy.SHARD)
 
