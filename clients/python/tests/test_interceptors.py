@@ -1,11 +1,14 @@
 """A map that is marked as having interceptors. Members set that mark in SerializedMapsTest of grid-client."""
 
 import time
+from concurrent.futures import Future
+from unittest.mock import Mock
 
 import pytest
 from conftest import PATIENT, fresh_key
 from memory import assert_cached
 from throughline import Decision, Reading, RefusedError, ServedBy
+from throughline.running import Running
 
 
 def on_all_shards(grid, statement):
@@ -53,3 +56,13 @@ def test_a_put_that_no_member_takes_is_refused_and_never_stored(open_resilient, 
 
     assert kv.get(key) is None
     assert shards.value("kv", key) is None
+
+
+def test_a_call_that_is_turned_back_twice_goes_to_its_member_once():
+    call, answer = Running(Mock()), Future()
+    call.if_intercepted = Mock(return_value=answer)
+    for _ in range(2):
+        call.fail(RefusedError("MAP_INTERCEPTED", "the map has an interceptor"))
+    answer.set_result("from the member")
+    assert call.result.result(0) == "from the member"
+    call.if_intercepted.assert_called_once()

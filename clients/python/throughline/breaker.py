@@ -62,7 +62,7 @@ class Breaker:
             return True
 
     def succeeded(self) -> None:
-        """Calls that were under way when it opened do not close it, because a slow member still answers some of them in time."""
+        """No answer closes it before its first probe, because a slow member still answers some of the earlier calls in time."""
         with self._lock:
             self._failures.append(False)
             if self._has_probed:

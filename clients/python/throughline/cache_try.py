@@ -3,7 +3,7 @@
 import threading
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, Callable, Protocol, Union
+from typing import Any, Callable, Optional, Protocol, Tuple, Union
 
 from hazelcast.future import Future as CacheFuture
 
@@ -33,7 +33,7 @@ class CacheTry:
     """Thread-safe."""
 
     def __init__(self, caller: Caller):
-        self._caller = caller
+        self._caller: Optional[Caller] = caller
         self._lock = threading.Lock()
         self._waiting = True
 
@@ -55,18 +55,26 @@ class CacheTry:
             self._answered(future.result())
         else:
             self._failed(error)
+        # A failed future refers to itself through its traceback, so it would keep the value until the next garbage collection.
+        self._caller = None
 
     def _answered(self, answer: Any) -> None:
-        (self._caller.answered if self._is_first() else self._caller.answered_late)(answer)
+        caller, in_time = self._end()
+        if caller is not None:
+            (caller.answered if in_time else caller.answered_late)(answer)
 
     def _failed(self, error: Exception) -> None:
-        (self._caller.failed if self._is_first() else self._caller.failed_late)(error)
+        caller, in_time = self._end()
+        if caller is not None:
+            (caller.failed if in_time else caller.failed_late)(error)
 
     def _give_up(self) -> None:
-        if self._is_first():
-            self._caller.given_up()
+        caller, in_time = self._end()
+        if caller is not None and in_time:
+            caller.given_up()
 
-    def _is_first(self) -> bool:
+    def _end(self) -> Tuple[Optional[Caller], bool]:
         with self._lock:
-            was_waiting, self._waiting = self._waiting, False
-            return was_waiting
+            in_time = self._waiting
+            self._waiting = False
+            return self._caller, in_time

@@ -232,7 +232,11 @@ class ResilientPut(Running[ServedBy]):
 
     def _fall_back(self, attempt: Optional[SentAttempt], member_was_slow: bool = False) -> None:
         """Takes what the cache was asked, where that may arrive at the row at any time."""
-        self._member_was_slow = member_was_slow
+        if member_was_slow and LOOP_LAG.is_high:
+            # Every shard seems slow to a process that is short of processor time, and that process can least afford to send puts twice.
+            self._breaker.failed()
+        else:
+            self._member_was_slow = member_was_slow
         shard, attempted = self.route.shard, attempt is not None
         if attempt:
             self.sending.may_arrive_until(shard.last_arrival_of(attempt))
@@ -240,8 +244,7 @@ class ResilientPut(Running[ServedBy]):
         self.guarded(lambda: self.let_in(attempted, lambda: self._queues.add(pending, attempted)))
 
     def written(self, round_trip: float, told: "Future[None]") -> None:
-        # Every shard seems slow to a process that is short of processor time, and that process can least afford to send puts twice.
-        if self._member_was_slow and (round_trip < self._timeouts.seconds or LOOP_LAG.is_high):
+        if self._member_was_slow and round_trip < self._timeouts.seconds:
             self._breaker.failed()
         self.succeed(ServedBy.SHARD)
 

@@ -25,6 +25,7 @@ class Running(Generic[R]):
     """
 
     if_intercepted: "Optional[Callable[[], Future[R]]]" = None
+    _was_intercepted = False
 
     def __init__(self, route: Route):
         self.route = route
@@ -69,7 +70,9 @@ class Running(Generic[R]):
 
     def fail(self, error: BaseException) -> None:
         if self.if_intercepted and isinstance(error, RefusedError) and error.code == INTERCEPTED:
-            start_for(self.result, self.if_intercepted)
+            if not self._was_intercepted:
+                self._was_intercepted = True
+                start_for(self.result, self.if_intercepted)
             return
         # The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
         if self.sending.last_arrival > time.monotonic() and not isinstance(error, RefusedError):
