@@ -53,6 +53,7 @@ final class CsvColumns {
     private final List<Integer> keyPlaces;
     private final List<Integer> valuePlaces;
     private final Set<String> saidMarkers = new HashSet<>();
+    private final IntervalUnits units = new IntervalUnits();
     private boolean saidColumns;
     private boolean saidJsonNull;
     private boolean saidRowNumbers;
@@ -285,6 +286,7 @@ final class CsvColumns {
             document.add(JsonText.quoted(column.field()) + ":" + json(column, row.get(place), escapes));
             sayJsonNull(column, row.get(place), say);
             sayExponent(column, row.get(place), say);
+            units.check(column.name(), type(column), row.get(place).text(), say);
         });
         if (keyParts != null) {
             ofKey.forEach((place, column) -> sayExponent(column, row.get(place), say));

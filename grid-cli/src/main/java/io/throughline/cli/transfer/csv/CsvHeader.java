@@ -152,6 +152,16 @@ public record CsvHeader(
                 && names.stream().noneMatch(CsvField::quoted);
     }
 
+    /** R quotes every name. */
+    boolean quotesNames() {
+        return names.stream().allMatch(CsvField::quoted);
+    }
+
+    /** R's write.table gives the column of row names no place in the header. */
+    boolean mayLackRowNames(List<CsvField> row) {
+        return quotesNames() && row.size() == names.size() + 1 && row.get(0).quoted();
+    }
+
     private CsvHeader padded(LineReader lines) throws IOException {
         if (names.stream().noneMatch(CsvField::hasOuterSpace)) {
             return this;
@@ -359,7 +369,9 @@ public record CsvHeader(
                 .max(Comparator.comparingInt(List::size))
                 .orElseThrow();
         String missing = column(header, names, options.keyColumn()) < 0 ? options.keyColumn() : options.valueColumn();
-        String found = names.stream().map(CsvField::text).collect(Collectors.joining(", "));
+        String found = names.isEmpty()
+                ? header.text()
+                : names.stream().map(CsvField::text).collect(Collectors.joining(", "));
         String advice = "name the columns with --key-column and --value-column (with --key-column alone if all columns"
                 + " make a JSON value)";
         ColumnOptions columns = options.columns();
@@ -380,7 +392,8 @@ public record CsvHeader(
                 advice = "use the names of the columns of " + table.name() + ", which are " + CsvColumns.names(table)
                         + (table.hasCompositeKey()
                                 ? ". Name the column with --key-column if one column holds whole keys"
-                                : ". Name the column of the keys with --key-column if it has another name");
+                                : ". Name the column of the keys with --key-column if it has another name,"
+                                        + " or with --key-column '' if it has none");
             }
         }
         return new IllegalArgumentException("line " + header.number() + ": the header has no column '" + missing

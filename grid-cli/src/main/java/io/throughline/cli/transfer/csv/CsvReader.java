@@ -29,6 +29,9 @@ public final class CsvReader implements EntryReader {
             "has quotes that may enclose a field or belong to its text. Pass --quotes"
                     + " if they enclose it, as with MySQL's ENCLOSED BY, or --no-quotes if they are text";
 
+    private static final String ROW_NAMES =
+            ". If R's write.table has put row names first, write the file again with row.names = FALSE";
+
     private final LineReader lines;
     private final CsvHeader header;
     private final boolean skipNull;
@@ -67,7 +70,8 @@ public final class CsvReader implements EntryReader {
         this.dialect = header.dialect();
         this.escapes = dialect.isEscaped();
         NullMarkers known = nulls == null && dialect.sqlcmd() != null ? SqlcmdLayout.NULLS : nulls;
-        this.survey = known == null && columns != null ? new NullSurvey(columns, escapes, say) : null;
+        this.survey =
+                known == null && columns != null ? new NullSurvey(columns, header.quotesNames(), escapes, say) : null;
         this.nulls = known == null ? NullMarkers.EMPTY_CELL : known;
         this.escapedLines = new EscapedLines(lines, dialect, header.names().size(), this::sayUnlessSurveying);
         this.backslashes = new EscapeSurvey(dialect.separator());
@@ -108,7 +112,7 @@ public final class CsvReader implements EntryReader {
             bad = reader.read();
         }
         reader.backslashes.refuseLikely();
-        return survey == null ? reader.nulls : survey.decide();
+        return survey == null ? reader.nulls : survey.decide(true);
     }
 
     @Override
@@ -240,7 +244,8 @@ public final class CsvReader implements EntryReader {
             return malformed(
                     first,
                     last,
-                    count + " fields, but the header has " + header.names().size() + extent(first, last) + hint());
+                    count + " fields, but the header has " + header.names().size() + extent(first, last) + hint()
+                            + (header.mayLackRowNames(record.fields()) ? ROW_NAMES : ""));
         }
         if (header.isRepeatedBy(record.fields()) && exported) {
             say.accept("line " + first.number() + ": read as the key 'key' with the value 'value', as the first release"
@@ -340,7 +345,7 @@ public final class CsvReader implements EntryReader {
         if (survey != null) {
             try {
                 backslashes.refuseLikely();
-                nulls = survey.decide();
+                nulls = survey.decide(false);
             } catch (IllegalArgumentException e) {
                 return new Parsed.Ambiguous(
                         first.number(), last.end(), last.number() + 1, String.valueOf(e.getMessage()));
@@ -403,6 +408,9 @@ public final class CsvReader implements EntryReader {
     private String hint() {
         if (dialect.sqlcmd() != null) {
             return ". sqlcmd does not mark a separator or a line break in a value: quote such values, and pass --quotes";
+        }
+        if (rowMayBeEscaped && header.quotesNames()) {
+            return ". " + EscapedLines.ADVICE_FOR_R + ". " + EscapeSurvey.ADVICE;
         }
         return rowMayBeEscaped || header.mayHaveEscapes() ? ". " + EscapeSurvey.ADVICE : "";
     }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /**
  * Looks for signs of backslash escapes in a file that is read without them. Not thread-safe.
  *
- * <p>No row can prove them, since plain CSV may hold any text. A doubled backslash is worth a warning. A file that also writes NULL as
+ * <p>No row can prove them, since plain CSV may hold any text. Each possible escape is worth a warning. A file that also writes NULL as
  * {@code \N}, and in which every backslash could begin an escape, has them almost certainly.
  */
 final class EscapeSurvey {
@@ -23,7 +23,7 @@ final class EscapeSurvey {
         NULL,
         /** An escape that INTO OUTFILE writes. */
         CHARACTER,
-        /** An escape such as {@code \n}, which is also common in paths and in JSON. */
+        /** An escape such as {@code \n}, which COPY and the mysql client write. It is also common in paths and in JSON. */
         LETTER,
         /** What no writer of escapes writes. */
         PLAIN
@@ -58,7 +58,7 @@ final class EscapeSurvey {
     }
 
     Optional<String> warning() {
-        return seen.contains(Sign.CHARACTER) || areLikely()
+        return firstEscape > 0
                 ? Optional.of("line " + firstEscape + ": a backslash may begin an escape, but is stored as it stands,"
                         + " here and below. " + ADVICE)
                 : Optional.empty();

@@ -14,11 +14,16 @@ import java.util.function.Consumer;
  */
 final class EscapedLines {
 
+    /** With its default qmethod, write.table leaves other backslashes as they are, so no reader can tell where every field ends. */
+    static final String ADVICE_FOR_R =
+            "R's write.table escapes only quotes. If it wrote the file, write it again with qmethod = \"double\"";
+
     private final LineReader lines;
     private final CsvDialect dialect;
     private final int columns;
     private final Consumer<String> say;
     private boolean saidReturn;
+    private boolean saidLetter;
 
     /** @param endIsCertain whether the next row begins behind the last line, even if this row has a problem */
     record Row(Line last, CsvFields fields, boolean endIsCertain) {}
@@ -60,6 +65,12 @@ final class EscapedLines {
         }
         if (dialect.lineEnd().equals("\n") && last.terminator().equals("\r\n") && mayHaveBareBreaks(row)) {
             finalReturn(row, last);
+        }
+        if (row.hasLetterInQuotes() && !saidLetter) {
+            say.accept("line " + first.number() + ": a backslash before a letter is read as an escape, here and below,"
+                    + " although MySQL writes none inside quotes. " + ADVICE_FOR_R
+                    + ", and pass --no-escapes --restart");
+            saidLetter = true;
         }
         CsvFields fields = row.fields();
         return new Row(last, fields, fields.complete() || last.number() == first.number());

@@ -51,6 +51,7 @@ final class EscapedRow {
     private State state = State.START;
     private boolean afterBackslash;
     private boolean sawQuotes;
+    private boolean sawLetterInQuotes;
     private boolean sawOctalOrNul;
     private boolean sawEscapeOfCopy;
     private String problem = "";
@@ -87,6 +88,11 @@ final class EscapedRow {
 
     boolean endsInBareText() {
         return state == State.START || state == State.BARE;
+    }
+
+    /** Whether quotes enclose an escape such as {@code \n}. Neither MySQL nor COPY writes that. */
+    boolean hasLetterInQuotes() {
+        return sawLetterInQuotes;
     }
 
     int size() {
@@ -149,6 +155,7 @@ final class EscapedRow {
         if (escape == 'N' && state == State.START) {
             state = State.NULL;
         } else if (known >= 0) {
+            sawLetterInQuotes |= state == State.IN_QUOTES && Character.isLetter(escape);
             append(ESCAPED.charAt(known));
         } else if (escape == separator || (escape == '"' && enclosed)) {
             append(escape);

@@ -18,19 +18,25 @@ import org.jspecify.annotations.Nullable;
  * Finds out from the rows of a file what its common NULL markers mean in its columns of text. Not thread-safe.
  *
  * <p>A file shows that a marker is NULL by having it in a column whose type has no such value, or by leaving it without quotes in a
- * column whose other text has quotes that it does not need, as R does. A file with empty cells has another way to write NULL, so a
- * marker that it has only in text is text. Where the rows show neither, the survey refuses the file.
- * Keys follow the same rules, but a marker that occurs only in keys is text, because keys are seldom missing.
+ * column whose other text has quotes that it does not need. R shows that for the whole file, because it quotes the header and all text.
+ * A file with empty cells has another way to write NULL, so a marker that it has only in text is text. Where the rows show neither, the
+ * survey refuses the file. Keys follow the same rules. They are seldom missing, so a marker that occurs only in keys is text, unless
+ * several rows would then overwrite each other.
  *
  * <p>A file is surveyed to its end before a row is written. A pipe can only be surveyed as it is imported, so the survey refuses to go on
  * when a later row changes what an earlier one meant.
  */
 final class NullSurvey {
 
-    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\p{L}\\p{N}]++");
+    /** PHP and SQLite quote text for a space. */
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\p{L}\\p{N}@._-]++");
+
+    /** Writers that quote all text leave these bare, and the table may still keep them as text. */
+    private static final Pattern NUMBER_OR_TIME = Pattern.compile("-?\\d[-+.,: \\de]*+");
 
     private final CsvColumns columns;
     private final boolean escapes;
+    private final boolean quotesNames;
     private final Consumer<String> say;
 
     /** By their spellings. */
@@ -43,12 +49,14 @@ final class NullSurvey {
     /** Whether a spelling was NULL in the columns of text, for each spelling that has been decided. */
     private final Map<String, Boolean> decided = new HashMap<>();
 
+    private boolean sawQuotedText;
     private boolean saidEmptyIsNull;
 
     private record Cell(long line, int place) {}
 
     private static final class Sightings {
         private @Nullable Cell firstTyped;
+        private boolean isKeyOfSeveralRows;
 
         /** The first in each column, by the column's place. */
         private final Map<Integer, Cell> inText = new LinkedHashMap<>();
@@ -61,8 +69,9 @@ final class NullSurvey {
         }
     }
 
-    NullSurvey(CsvColumns columns, boolean escapes, Consumer<String> say) {
+    NullSurvey(CsvColumns columns, boolean quotesNames, boolean escapes, Consumer<String> say) {
         this.columns = columns;
+        this.quotesNames = quotesNames;
         this.escapes = escapes;
         this.say = say;
     }
@@ -89,32 +98,45 @@ final class NullSurvey {
             } else if (isText ? NullMarkers.isCommon(text) : columns.isForeignMarker(place, text)) {
                 Sightings seen = markers.computeIfAbsent(NullMarkers.spelling(field, escapes), key -> new Sightings());
                 note(seen, new Cell(line, place), isText);
-            } else if (!field.quoted() || escapes) {
-                withBareText.set(place);
-            } else if (!withNeedlessQuotes.get(place)
+            } else if (isText && !withBareText.get(place)) {
+                noteQuotes(place, field);
+            }
+        }
+    }
+
+    private void noteQuotes(int place, CsvField field) {
+        if (field.quoted() && !escapes) {
+            sawQuotedText = true;
+            if (!withNeedlessQuotes.get(place)
                     && NEEDS_NO_QUOTES.matcher(field.text()).matches()) {
                 withNeedlessQuotes.set(place);
             }
+        } else if (!NUMBER_OR_TIME.matcher(field.text()).matches()) {
+            withBareText.set(place);
         }
     }
 
     private void note(Sightings seen, Cell cell, boolean isText) {
         if (isText) {
             Map<Integer, Cell> cells = columns.keyPlaces().contains(cell.place()) ? seen.inKeys : seen.inText;
-            cells.putIfAbsent(cell.place(), cell);
+            boolean repeated = cells.putIfAbsent(cell.place(), cell) != null;
+            seen.isKeyOfSeveralRows |= repeated && columns.keyPlaces().equals(List.of(cell.place()));
         } else if (seen.firstTyped == null) {
             seen.firstTyped = cell;
         }
     }
 
-    /** @throws IllegalArgumentException if the rows so far leave a marker open, or contradict an earlier decision */
-    NullMarkers decide() {
+    /**
+     * @param atEnd whether all rows have been added
+     * @throws IllegalArgumentException if the rows so far leave a marker open, or contradict an earlier decision
+     */
+    NullMarkers decide(boolean atEnd) {
         if (markers.isEmpty() && empty.inText.isEmpty()) {
             return NullMarkers.EMPTY_CELL;
         }
         Set<String> nulls = new HashSet<>();
         markers.forEach((spelling, seen) -> {
-            if (!seen.deciding().isEmpty() && isNull(spelling, seen)) {
+            if (!seen.deciding().isEmpty() && isNull(spelling, seen, atEnd)) {
                 nulls.add(spelling);
             }
         });
@@ -156,18 +178,19 @@ final class NullSurvey {
         });
     }
 
-    private boolean isNull(String spelling, Sightings seen) {
+    private boolean isNull(String spelling, Sightings seen, boolean atEnd) {
         Cell text = seen.deciding().values().iterator().next();
         Cell typed = seen.firstTyped;
         boolean quoted = spelling.startsWith("\"");
         boolean word = NullMarkers.WORDS.contains(quoted ? spelling.substring(1, spelling.length() - 1) : spelling);
-        boolean amongQuoted = !quoted
-                && seen.deciding().keySet().stream().noneMatch(withBareText::get)
-                && seen.deciding().keySet().stream().anyMatch(withNeedlessQuotes::get);
-        boolean hasEmptyCells = escapes || empty.firstTyped != null || !empty.inText.isEmpty();
+        boolean amongQuoted = !quoted && quotesAllText(seen.deciding().keySet());
+        // Of the programs that write escapes, only the mysql client has a word for NULL. It never writes \N, but a pipe
+        // may still bring one.
+        boolean hasOtherNull =
+                (escapes && !(atEnd && spelling.equals("NULL"))) || empty.firstTyped != null || !empty.inText.isEmpty();
+        boolean isText = quoted || (!seen.isKeyOfSeveralRows && (word || hasOtherNull || seen.inText.isEmpty()));
         boolean isNull = amongQuoted || typed != null;
-        boolean open =
-                !amongQuoted && (typed != null ? word : !(word || quoted || hasEmptyCells || seen.inText.isEmpty()));
+        boolean open = !amongQuoted && (typed != null ? word : !isText);
         Boolean earlier = decided.put(spelling, isNull);
         if (open || (earlier != null && earlier != isNull)) {
             throw new IllegalArgumentException(has(text, spelling) + ", which may be text or mean NULL"
@@ -188,6 +211,12 @@ final class NullSurvey {
                     + NullMarkers.option(spelling) + " if it means NULL, or " + asText() + " if it is text");
         }
         return isNull;
+    }
+
+    private boolean quotesAllText(Set<Integer> places) {
+        return (quotesNames && sawQuotedText && withBareText.isEmpty())
+                || (places.stream().noneMatch(withBareText::get)
+                        && places.stream().anyMatch(withNeedlessQuotes::get));
     }
 
     /** Returns the option that leaves only the format's own marker. */

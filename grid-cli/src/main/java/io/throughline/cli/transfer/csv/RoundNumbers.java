@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the whole numbers that R writes with an exponent, such as {@code 1e+05}.
+ * Reads the whole numbers that R writes with an exponent, such as {@code 1e+05}, and the keys that pandas writes as {@code 17.0}.
  *
  * <p>R writes 15 significant digits, so these are exact below 10^15. It uses an exponent only where that is shorter, with a small e and
  * without trailing zeros. Other spellings may be rounded: a spreadsheet's has a capital E, and that of C's {@code %g} has six digits.
@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class RoundNumbers {
 
     private static final Pattern SPELLING = Pattern.compile("-?[1-9]([.,]\\d{0,13}[1-9])?e\\+(0\\d|1[0-4])");
+    private static final Pattern WHOLE_FLOAT = Pattern.compile("-?\\d{1,15}\\.0");
     private static final int DIGITS_OF_PRINTF = 6;
 
     private RoundNumbers() {}
@@ -21,6 +22,13 @@ public final class RoundNumbers {
     public static String keptAsText(String text) {
         return text
                 + " is stored as that text. If R wrote it for a number, write the file again after options(scipen = 99)";
+    }
+
+    /** Returns a numeric key as plain digits if it is exact. One missing value makes pandas write a whole column as floats. */
+    public static String ofKey(String text) {
+        return text.endsWith(".0") && WHOLE_FLOAT.matcher(text).matches()
+                ? text.substring(0, text.length() - 2)
+                : digits(text).orElse(text);
     }
 
     /** Returns all digits of the number, or nothing if the text is no such number. */

@@ -77,10 +77,7 @@ record SqlText(NumberText numbers, TimeText times) {
         return switch (kind) {
             case SMALLINT, INTEGER, BIGINT -> numbers.wholeNumber(text);
             case REAL, DOUBLE, NUMERIC -> NOT_FINITE.matcher(text).matches() ? text : numbers.number(text);
-            case DATE -> times.date(text);
-            case TIME -> times.timeOfDay(text);
-            case TIMESTAMP -> times.localTimestamp(text);
-            case TIMESTAMPTZ -> times.timestamp(text);
+            case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> times.rewrite(kind, text);
             case BOOLEAN, TEXT, UUID, BYTEA, JSON, OTHER -> text;
         };
     }

@@ -2,6 +2,7 @@ package io.throughline.cli.transfer.csv;
 
 import io.throughline.cli.transfer.ExpiryText;
 import io.throughline.cli.transfer.csv.Spellings.DateOrder;
+import io.throughline.mapstore.config.TableShape.Kind;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Rewrites the dates and times of a CSV file's columns in ISO 8601. It puts the year first, and {@link ExpiryText} reads the result.
  * The methods throw a {@link DateTimeException} for a text that is no time or could mean two.
  */
-record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone, boolean ofKey) {
+public record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone, boolean ofKey) {
 
     private static final String CLOCK = " \\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?";
     private static final String OFFSET = "[+-]\\d\\d(:?\\d\\d(:\\d\\d)?)?";
@@ -43,6 +44,17 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone, boolean ofKey)
 
     TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
         this(order, zone, false);
+    }
+
+    /** Returns the text unchanged for a column that holds no date or time. */
+    public String rewrite(Kind column, String text) {
+        return switch (column) {
+            case DATE -> date(text);
+            case TIME -> timeOfDay(text);
+            case TIMESTAMP -> localTimestamp(text);
+            case TIMESTAMPTZ -> timestamp(text);
+            default -> text;
+        };
     }
 
     String date(String text) {

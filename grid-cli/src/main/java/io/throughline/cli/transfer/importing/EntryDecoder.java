@@ -37,7 +37,7 @@ public record EntryDecoder(
         }
         KeyType type = entry.anyKey() ? ANY_KEYS : fileKeys;
         boolean isNumber = Number.class.isAssignableFrom(type.javaType());
-        Object key = type.parse(isNumber ? RoundNumbers.digits(entry.key()).orElse(entry.key()) : entry.key());
+        Object key = type.parse(isNumber ? RoundNumbers.ofKey(entry.key()) : entry.key());
         return new DecodedKey(convert("key", key, mapKeys.javaType()), type.print(key));
     }
 

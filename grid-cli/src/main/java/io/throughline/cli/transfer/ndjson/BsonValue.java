@@ -146,7 +146,11 @@ sealed interface BsonValue {
                 return switch (plain.kind()) {
                     case SMALLINT, INTEGER, BIGINT -> whole();
                     case REAL, DOUBLE, NUMERIC, BOOLEAN, TEXT, JSON, OTHER -> digits;
-                    case UUID, BYTEA, DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> throw misfit(kind(), "numeric or text");
+                    case UUID, BYTEA -> throw misfit(kind(), "numeric or text");
+                    case DATE, TIME, TIMESTAMP, TIMESTAMPTZ ->
+                        throw misfit(
+                                kind(),
+                                "numeric or text, or write times as text, which pandas does with date_format='iso'");
                 };
             }
             if (type instanceof SqlType.Special special && special != SqlType.Special.TIMETZ) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
+import io.throughline.cli.transfer.csv.TimeText;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -33,6 +34,9 @@ record ColumnJson(String line, JsonParser parser, @Nullable ZoneId zone) {
         JsonToken token = parser.currentToken();
         if (token.isStructStart()) {
             return container(type);
+        }
+        if (type instanceof SqlType.Plain plain && IsoTimes.appliesTo(plain.kind(), parser.getText())) {
+            return JsonText.quoted(IsoTimes.rewrite(plain.kind(), parser.getText(), new TimeText(null, zone, false)));
         }
         return token.isNumeric() ? unwrapped(parser.getText(), type) : JsonText.raw(line, parser);
     }

@@ -6,6 +6,7 @@ import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
 import io.throughline.cli.transfer.csv.KeyTimes;
+import io.throughline.cli.transfer.csv.TimeText;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -21,6 +22,9 @@ record DocumentKey(String text, String kind) {
     static final String COMPOUND_ID =
             ". A compound _id needs --all-columns, and a table whose key has a column for each of its fields";
 
+    /** By default, to_json writes one object that has an object for each column. */
+    private static final String BY_COLUMNS = ". pandas must write the file with orient='records', lines=True";
+
     /**
      * Reads the parser's current value.
      *
@@ -31,7 +35,10 @@ record DocumentKey(String text, String kind) {
             throws IOException {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_STRING) {
-            return new DocumentKey(parser.getText(), "a string");
+            String text = parser.getText();
+            boolean isTime = IsoTimes.appliesTo(column, text);
+            return new DocumentKey(
+                    isTime ? IsoTimes.rewrite(column, text, new TimeText(null, zone, true)) : text, "a string");
         }
         if (token.isBoolean() && column == Kind.BOOLEAN) {
             return new DocumentKey(parser.getText(), "a boolean");
@@ -56,7 +63,7 @@ record DocumentKey(String text, String kind) {
         throw new IllegalArgumentException(has(field, raw) + (value == null ? "" : ", which is " + value.kind())
                 + ", but a key is a string, a whole number with all its digits, an ObjectId, a UUID or a date."
                 + " Convert the field, or name another with --key-column"
-                + (value == null && token == JsonToken.START_OBJECT ? COMPOUND_ID : ""));
+                + (value == null && token == JsonToken.START_OBJECT ? COMPOUND_ID + BY_COLUMNS : ""));
     }
 
     private static String has(String field, String raw) {

@@ -54,7 +54,7 @@ public final class DocumentReader implements EntryReader {
         this.lines = new JsonLines(lines, 0);
         this.keyFields = keyFields;
         this.keys = keys;
-        this.rows = columns == null ? null : new DocumentRows(columns, keyFields);
+        this.rows = columns == null ? null : new DocumentRows(columns, keyFields, say);
         this.say = say;
     }
 
@@ -62,7 +62,7 @@ public final class DocumentReader implements EntryReader {
     public @Nullable Parsed read() throws IOException {
         Parsed next = lines.read(this::document);
         if (next == null && rows != null) {
-            rows.reportLeftOut(say);
+            rows.reportLeftOut();
         }
         return next;
     }

@@ -5,6 +5,7 @@ import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
 import io.throughline.cli.transfer.csv.ColumnOptions;
+import io.throughline.cli.transfer.csv.IntervalUnits;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import java.io.IOException;
@@ -27,9 +28,12 @@ final class DocumentRows {
     private final List<Column> keyColumns;
     private final Map<String, Column> byField = new HashMap<>();
     private final Set<String> leftOut = new TreeSet<>();
+    private final IntervalUnits units = new IntervalUnits();
+    private final Consumer<String> say;
 
     /** @param keyFields in the order of the key's columns */
-    DocumentRows(ColumnOptions options, List<String> keyFields) {
+    DocumentRows(ColumnOptions options, List<String> keyFields, Consumer<String> say) {
+        this.say = say;
         this.options = options;
         this.table = Objects.requireNonNull(options.table());
         this.keyFields = keyFields;
@@ -100,9 +104,11 @@ final class DocumentRows {
                     "no column in " + table.name() + ", whose fields are "
                             + Excerpt.of(String.join(", ", new TreeSet<>(byField.keySet()))) + ". Add the column");
         }
+        SqlType type = options.sqlTypes().getOrDefault(column.name(), SqlType.of(column));
         try {
-            return new ColumnJson(line, parser, options.spellings().zone())
-                    .read(options.sqlTypes().getOrDefault(column.name(), SqlType.of(column)));
+            String json = new ColumnJson(line, parser, options.spellings().zone()).read(type);
+            units.check(column.name(), type, json, say);
+            return json;
         } catch (IllegalArgumentException e) {
             throw refusal(field, String.valueOf(e.getMessage()));
         }
@@ -115,7 +121,7 @@ final class DocumentRows {
     }
 
     /** Documents have no header, so only the end of the file shows which fields they have. */
-    void reportLeftOut(Consumer<String> say) {
+    void reportLeftOut() {
         options.ignored().forEach((field, why) -> {
             if (why.equals(ColumnOptions.BY_OPTION) && !leftOut.contains(field)) {
                 say.accept("--ignore-column " + field + " had no effect, because no document had that field");

@@ -99,6 +99,34 @@ class CsvDialectsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"id|body\n1|a\\nb\n", "id,body\n1,a\\tb\n", "id\tbody\n1\t\"a\"\\nb\n"})
+    void the_escapes_of_copy_and_of_the_mysql_client_are_never_stored_without_a_word(String content)
+            throws IOException {
+        assertThat(bodies(content, PLAIN.withQuotes(false)))
+                .singleElement()
+                .asString()
+                .contains("\\");
+        assertThat(said).singleElement().asString().contains("line 2", "--escapes");
+    }
+
+    @Test
+    void the_files_of_write_table_get_the_argument_that_mends_them() throws IOException {
+        String header = "\"id\"\t\"body\"\n";
+
+        assertThatThrownBy(() -> read(header + "1\t\"say \\\"hi\\\"\"\n", PLAIN))
+                .hasMessageContaining("qmethod");
+        assertThatThrownBy(() -> read(header + "\"1\"\t7\t\"a\"\n", PLAIN)).hasMessageContaining("row.names = FALSE");
+        assertThatThrownBy(() -> read("\"id\" \"body\"\n1 \"a\"\n", PLAIN))
+                .hasMessageContainingAll("only \"id\" \"body\";", "--separator");
+
+        said.clear();
+        assertThat(bodies(header + "1\t\"a\\\\b\"\n", ESCAPES)).containsExactly("a\\b");
+        assertThat(said).isEmpty();
+        assertThat(bodies(header + "1\t\"C:\\temp\"\n", ESCAPES)).containsExactly("C:\temp");
+        assertThat(said).singleElement().asString().contains("line 2", "qmethod");
+    }
+
     @Test
     void likely_escapes_are_refused_before_the_first_row() throws IOException {
         String content = "id,body,amount\n1,a\\\\b,1\n2,c,\\N\n";
@@ -158,6 +186,57 @@ class CsvDialectsTest {
     @ValueSource(strings = {"NULL,1\nb,NULL", "\\N,\\N", "\"a\",1\nNA,2", "--,------\nNULL,1"})
     void a_files_marker_is_null_in_its_keys(String rows) {
         assertThatThrownBy(() -> read("id,amount\n" + rows, TEXT_KEYS)).hasMessageContaining("means NULL in this file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"Ada Lovelace\"", "\"a@x.org\"", "\"a, b\"", "10115", "2026-01-31", "NA"})
+    void the_na_of_r_is_null_whatever_else_its_column_has(String other) throws IOException {
+        String content = "\"id\",\"title\",\"body\"\n1,\"a b\"," + other + "\n2,\"c d\",NA\n";
+
+        assertThat(rows(read(content, PLAIN)).get(1).body()).isNull();
+        assertThatThrownBy(() -> read("\"id\",\"body\"\n" + other + ",\"a b\"\nNA,\"c d\"\n", TEXT_KEYS))
+                .hasMessageContaining("means NULL in this file");
+    }
+
+    @Test
+    void a_word_stays_text_in_a_file_that_quotes_only_some_text() throws IOException {
+        assertThat(bodies("\"id\",\"title\",\"body\"\n1,a,\"b c\"\n2,d,None\n", PLAIN))
+                .endsWith("None");
+        assertThat(bodies("id,body\n1,\"b c\"\n2,NA\n", PLAIN)).endsWith("NA");
+    }
+
+    @Test
+    void the_mysql_clients_null_is_never_taken_for_text_unasked() throws IOException {
+        String content = "id\tbody\n1\tAda\n2\tNULL\n";
+
+        assertThatThrownBy(() -> file(content, ESCAPES)).hasMessageContainingAll("--null NULL", "--null '\\N'");
+        assertThat(rows(read(content, ESCAPES.with(NullMarkers.named(List.of("NULL")))))
+                        .get(1)
+                        .body())
+                .isNull();
+        assertThat(bodies(content, ESCAPES.with(NullMarkers.named(List.of("\\N")))))
+                .endsWith("NULL");
+        assertThat(bodies(content + "3\t\\N\n", ESCAPES)).contains("NULL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NULL", "NA"})
+    void rows_do_not_overwrite_each_other_under_a_marker(String marker) throws IOException {
+        String content = "id,body\n%1$s,a\n%1$s,b\n".formatted(marker);
+
+        assertThatThrownBy(() -> file(content, TEXT_KEYS)).hasMessageContainingAll("--null " + marker, "--null ''");
+        assertThat(keys(content, TEXT_KEYS.with(NullMarkers.named(List.of("")))))
+                .containsExactly(marker, marker);
+    }
+
+    @Test
+    void a_key_that_pandas_writes_as_a_float_is_read_if_it_is_exact() throws IOException {
+        assertThat(rows(read("id,body\n17.0,a\n-3.0,b\n", PLAIN)))
+                .extracting(Row::id)
+                .containsExactly(17L, -3L);
+        for (String key : List.of("17.5", "17.000", "9007199254740992.0")) {
+            assertThatThrownBy(() -> bodies("id,body\n" + key + ",a\n", PLAIN)).hasMessageContaining("whole number");
+        }
     }
 
     @Test

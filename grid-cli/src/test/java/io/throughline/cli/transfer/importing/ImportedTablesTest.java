@@ -70,7 +70,8 @@ class ImportedTablesTest {
                     token uuid, cost money, lines order_line[], grid int[]);
                 CREATE TABLE notes (id bigint PRIMARY KEY, title text, amount bigint, body text);
                 CREATE TABLE visits (guest text, day date, count int, PRIMARY KEY (guest, day));
-                GRANT SELECT, INSERT, UPDATE, DELETE ON one_key, key_parts, orders, notes, visits TO throughline""");
+                CREATE TABLE runs (day date PRIMARY KEY, due date, begun timestamptz, took interval);
+                GRANT SELECT, INSERT, UPDATE, DELETE ON one_key, key_parts, orders, notes, visits, runs TO throughline""");
         Path settings = Files.writeString(
                 folder.resolve("throughline.yaml"), """
                 members: 1
@@ -84,6 +85,7 @@ class ImportedTablesTest {
                   orders: {table: public.orders, value-format: json}
                   notes: {table: public.notes, value-format: json}
                   visits: {table: public.visits, value-format: json}
+                  runs: {table: public.runs, value-format: json}
                 """.formatted(server.passwordFile(), server.address()));
         member = Throughline.open(settings, new SimpleMeterRegistry()).join(OneServerGrid.alone("mongo"));
         Files.writeString(folder.resolve("hazelcast.yaml"), """
@@ -220,6 +222,44 @@ class ImportedTablesTest {
                 {"_id":{"a":1,"b":2}}                                        | A compound _id needs
                 [{"_id":"refused"}]                                          | without --jsonArray
                 """);
+    }
+
+    @Test
+    void the_times_of_pandas_fill_dates_and_take_the_named_zone() throws IOException {
+        List<String> line = List.of("""
+                {"day":"2026-01-31T00:00:00.000","due":"2026-02-01T00:00:00.000","begun":"2026-01-31T13:30:00.000",\
+                "took":"P0DT0H1M30S"}""");
+
+        assertThat(importLines("runs --all-columns", line)
+                        .expect(ExitCode.BAD_INPUT)
+                        .err())
+                .contains("--time-zone");
+        importLines("runs --all-columns --time-zone +01:00", line).expect(ExitCode.DONE);
+
+        assertThat(server.one(
+                        DATABASE,
+                        "SELECT (due, begun AT TIME ZONE 'UTC', took)::text FROM runs WHERE day = '2026-01-31'"))
+                .isEqualTo("(2026-02-01,\"2026-01-31 12:30:00\",00:01:30)");
+        assertRefused("""
+                "day":"2026-01-31T13:30:00.000"  | a date would lose
+                "day":1769817600000              | date_format='iso'
+                {"_id":{"0":"a","1":"b"}}        | orient='records'
+                """);
+    }
+
+    @Test
+    void an_interval_without_a_unit_is_never_stored_without_a_word() throws IOException {
+        List<Result> imports = List.of(
+                importLines("runs --all-columns", List.of("{\"day\":\"2026-03-01\",\"took\":90000}")),
+                importCsv("runs", "day,took\n2026-03-02,3\n2026-03-03,4\n"));
+
+        assertThat(imports)
+                .allSatisfy(
+                        result -> assertThat(result.expect(ExitCode.DONE).err()).containsOnlyOnce("has no unit"));
+        assertThat(importCsv("runs", "day,took\n2026-03-04,3 days\n2026-03-05,0\n")
+                        .expect(ExitCode.DONE)
+                        .err())
+                .doesNotContain("has no unit");
     }
 
     /** @param table each row has a field or a whole line, and a part of its error */
