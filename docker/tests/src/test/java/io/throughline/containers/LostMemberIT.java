@@ -13,8 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class LostMemberIT {
 
-    /** A silent member is dropped after 10 s, and the client gives up on it after 8 s. */
-    private static final Duration DROPPED_WITHIN = Duration.ofSeconds(20);
+    private static final Duration REPLACED_WITHIN = Duration.ofSeconds(20);
 
     private static final Duration BACK_WITHIN = Duration.ofSeconds(90);
 
@@ -64,9 +63,9 @@ class LostMemberIT {
         grid.members().forEach(each -> await().atMost(BACK_WITHIN).until(() -> each.answers(9701, "/health/ready")));
     }
 
-    /** Whatever its key, no put fails that begins after the third was dropped. */
+    /** Whatever its key, no put fails that begins after the other two have taken over the partitions of the third. */
     private Traffic twoGoOn() {
-        await().atMost(DROPPED_WITHIN).until(() -> grid.membersSeen() == 2);
+        await().atMost(REPLACED_WITHIN).until(() -> grid.membersSeen() == 2 && grid.seesAnOwnerOfEachPartition());
         Traffic afterwards = Traffic.on(grid);
         try (afterwards) {
             afterwards.awaitAcknowledged(300);
