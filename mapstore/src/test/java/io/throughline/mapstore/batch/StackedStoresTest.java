@@ -65,11 +65,11 @@ class StackedStoresTest {
             batches.add(batch.stream().map(write -> write.key().text()).toList());
             firstBegan.countDown();
             mayEnd.acquireUninterruptibly();
-            List<PendingWrite> later = batch.stream()
-                    .filter(write -> onTheirWay.contains(write.key().text()) && write.wanted())
+            List<PendingWrite> unsent = batch.stream()
+                    .filter(write -> onTheirWay.contains(write.key().text()))
                     .toList();
-            batch.stream().filter(write -> !later.contains(write)).forEach(Pending::succeed);
-            return later;
+            batch.stream().filter(write -> !unsent.contains(write)).forEach(Pending::succeed);
+            return unsent.stream().filter(Pending::wanted).toList();
         }
 
         @Override
