@@ -112,7 +112,7 @@ public final class CsvReader implements EntryReader {
             bad = reader.read();
         }
         reader.backslashes.refuseLikely();
-        return survey == null ? reader.nulls : survey.decide(true);
+        return survey == null ? reader.nulls : survey.decide();
     }
 
     @Override
@@ -345,7 +345,7 @@ public final class CsvReader implements EntryReader {
         if (survey != null) {
             try {
                 backslashes.refuseLikely();
-                nulls = survey.decide(false);
+                nulls = survey.decide();
             } catch (IllegalArgumentException e) {
                 return new Parsed.Ambiguous(
                         first.number(), last.end(), last.number() + 1, String.valueOf(e.getMessage()));

@@ -126,17 +126,14 @@ final class NullSurvey {
         }
     }
 
-    /**
-     * @param atEnd whether all rows have been added
-     * @throws IllegalArgumentException if the rows so far leave a marker open, or contradict an earlier decision
-     */
-    NullMarkers decide(boolean atEnd) {
+    /** @throws IllegalArgumentException if the rows so far leave a marker open, or contradict an earlier decision */
+    NullMarkers decide() {
         if (markers.isEmpty() && empty.inText.isEmpty()) {
             return NullMarkers.EMPTY_CELL;
         }
         Set<String> nulls = new HashSet<>();
         markers.forEach((spelling, seen) -> {
-            if (!seen.deciding().isEmpty() && isNull(spelling, seen, atEnd)) {
+            if (!seen.deciding().isEmpty() && isNull(spelling, seen)) {
                 nulls.add(spelling);
             }
         });
@@ -178,16 +175,13 @@ final class NullSurvey {
         });
     }
 
-    private boolean isNull(String spelling, Sightings seen, boolean atEnd) {
+    private boolean isNull(String spelling, Sightings seen) {
         Cell text = seen.deciding().values().iterator().next();
         Cell typed = seen.firstTyped;
         boolean quoted = spelling.startsWith("\"");
         boolean word = NullMarkers.WORDS.contains(quoted ? spelling.substring(1, spelling.length() - 1) : spelling);
         boolean amongQuoted = !quoted && quotesAllText(seen.deciding().keySet());
-        // Of the programs that write escapes, only the mysql client has a word for NULL. It never writes \N, but a pipe
-        // may still bring one.
-        boolean hasOtherNull =
-                (escapes && !(atEnd && spelling.equals("NULL"))) || empty.firstTyped != null || !empty.inText.isEmpty();
+        boolean hasOtherNull = escapes || empty.firstTyped != null || !empty.inText.isEmpty();
         boolean isText = quoted || (!seen.isKeyOfSeveralRows && (word || hasOtherNull || seen.inText.isEmpty()));
         boolean isNull = amongQuoted || typed != null;
         boolean open = !amongQuoted && (typed != null ? word : !isText);

@@ -206,17 +206,17 @@ class CsvDialectsTest {
     }
 
     @Test
-    void the_mysql_clients_null_is_never_taken_for_text_unasked() throws IOException {
+    void the_word_null_stays_text_as_copy_means_it_but_never_without_a_word() throws IOException {
         String content = "id\tbody\n1\tAda\n2\tNULL\n";
 
-        assertThatThrownBy(() -> file(content, ESCAPES)).hasMessageContainingAll("--null NULL", "--null '\\N'");
+        assertThat(bodies(content, ESCAPES)).endsWith("NULL");
+        assertThat(said).singleElement().asString().contains("--null NULL");
         assertThat(rows(read(content, ESCAPES.with(NullMarkers.named(List.of("NULL")))))
                         .get(1)
                         .body())
                 .isNull();
-        assertThat(bodies(content, ESCAPES.with(NullMarkers.named(List.of("\\N")))))
-                .endsWith("NULL");
-        assertThat(bodies(content + "3\t\\N\n", ESCAPES)).contains("NULL");
+        assertThatThrownBy(() -> file("id\tbody\nNULL\ta\nNULL\tb\n", into(Kind.TEXT, true, Map.of())))
+                .hasMessageContaining("--null NULL");
     }
 
     @ParameterizedTest
