@@ -2,7 +2,6 @@ package io.throughline.mapstore.settings;
 
 import com.hazelcast.config.CacheDeserializedValues;
 import com.hazelcast.config.Config;
-import com.hazelcast.config.EventJournalConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
 import com.hazelcast.config.MergePolicyConfig;
@@ -45,7 +44,6 @@ public final class MapAdditions {
         map.setMergePolicyConfig(new MergePolicyConfig().setPolicy(DiscardMergePolicy.class.getName()));
         skipJsonMetadata(map, declaration);
         keepSerialized(map, declaration);
-        switchJournalOff(map, declaration);
         return map;
     }
 
@@ -71,16 +69,6 @@ public final class MapAdditions {
         MapStoreConfig store = map.getMapStoreConfig();
         if (store.getFactoryClassName() == null && store.getFactoryImplementation() == null) {
             store.setEnabled(true).setFactoryClassName(ThroughlineMapStoreFactory.class.getName());
-        }
-    }
-
-    /**
-     * The event journal describes memory, so it would report the eviction of a plain map's entry that still exists. Hazelcast refuses the
-     * readers of a journal that is off, such as {@code Sources.mapJournal}.
-     */
-    private static void switchJournalOff(MapConfig map, GridMapConfig declaration) {
-        if (declaration.isPlain()) {
-            map.setEventJournalConfig(new EventJournalConfig(map.getEventJournalConfig()).setEnabled(false));
         }
     }
 

@@ -120,9 +120,7 @@ public final class MapReport {
                 "The grid's majority replaces the split-brain protection " + protection + ".");
         note.accept(
                 entry.getEventJournalConfig().isEnabled(),
-                plain
-                        ? "The event journal is off, so Sources.mapJournal is refused. Use a listener, or keep the map in memory."
-                        : "The event journal is not stored, and also records entries that enter and leave memory.");
+                "The event journal is not stored, and also records entries that enter and leave memory.");
         note.accept(entry.getWanReplicationRef() != null, "WAN replication sees memory, and not the table.");
         note.accept(
                 !declaration.hasSerializedKeys() && MapSettings.hasStrategy(entry),

@@ -24,7 +24,9 @@ import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.config.QueueConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.journal.EventJournalReader;
+import com.hazelcast.jet.Util;
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.EventJournalMapEvent;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapStoreAdapter;
 import com.hazelcast.map.listener.EntryAddedListener;
@@ -112,8 +114,7 @@ class ConfiguredMapsTest {
                 .addMapConfig(new MapConfig("*-short").setTimeToLiveSeconds(3))
                 .addMapConfig(new MapConfig("cached-silent"))
                 .addMapConfig(indexed())
-                .addMapConfig(
-                        new MapConfig("*-journal").setEventJournalConfig(new EventJournalConfig().setEnabled(true)))
+                .addMapConfig(withJournal("*-journal"))
                 .addMapConfig(bounded("bounded"))
                 .addMapConfig(bounded("named-bounded"))
                 .addMapConfig(new MapConfig("own").setMapStoreConfig(storeInto(ownStore)))
@@ -148,6 +149,10 @@ class ConfiguredMapsTest {
 
     private static MapConfig indexed() {
         return new MapConfig("indexed").addIndexConfig(new IndexConfig(IndexType.HASH, "this"));
+    }
+
+    private static MapConfig withJournal(String name) {
+        return new MapConfig(name).setEventJournalConfig(new EventJournalConfig().setEnabled(true));
     }
 
     private static MapConfig bounded(String name) {
@@ -233,22 +238,37 @@ class ConfiguredMapsTest {
                 .contains("a time to live of 7200 s");
     }
 
-    @Test
-    void the_event_journal_of_a_plain_map_is_refused_and_that_of_a_cache_map_is_not() {
-        for (HazelcastInstance caller : List.of(member, client)) {
-            assertThatThrownBy(() -> subscribeToJournal(caller, "plain-journal"))
-                    .hasMessageContaining("Cannot subscribe to event journal");
-            subscribeToJournal(caller, "cached-journal");
+    @ParameterizedTest
+    @ValueSource(strings = {"plain-journal", "cached-journal", "journal-later"})
+    void the_event_journal_gives_the_writes_of_a_key_to_members_and_clients(String name) {
+        client.getConfig().addMapConfig(withJournal("journal-later"));
+        IMap<String, String> map = client.getMap(name);
+        map.put("k", "open");
+        map.set("k", "paid");
+        map.evict("k");
+        map.set("k", "sent");
+
+        for (HazelcastInstance reader : List.of(member, client)) {
+            assertThat(putsInJournal(reader, name, "k")).containsExactly("open", "paid", "sent");
         }
-        awaitLine("Sources.mapJournal is refused");
+        awaitLine("The event journal is not stored, and also records entries that enter and leave memory.");
     }
 
-    /** This is the first call of {@code Sources.mapJournal}. */
-    private static void subscribeToJournal(HazelcastInstance caller, String map) {
-        ((EventJournalReader<?>) caller.getMap(map))
-                .subscribeToEventJournal(0)
+    /** Makes the calls of {@code Sources.mapJournal}, which by default takes the events {@code ADDED} and {@code UPDATED}. */
+    @SuppressWarnings("unchecked") // Hazelcast's proxies of a map implement this interface.
+    private static List<String> putsInJournal(HazelcastInstance reader, String map, String key) {
+        var journal = (EventJournalReader<EventJournalMapEvent<String, String>>) reader.getMap(map);
+        int partition = reader.getPartitionService().getPartition(key).getPartitionId();
+        long oldest = journal.subscribeToEventJournal(partition)
                 .toCompletableFuture()
-                .join();
+                .join()
+                .getOldestSequence();
+        List<String> values = new ArrayList<>();
+        journal.readFromEventJournal(oldest, 0, 20, partition, Util.mapPutEvents(), Util.mapEventNewValue())
+                .toCompletableFuture()
+                .join()
+                .forEach(values::add);
+        return values;
     }
 
     @Test
