@@ -2,6 +2,7 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
@@ -9,6 +10,7 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
 import io.throughline.client.ResilientMap;
 import io.throughline.mapstore.CompositeKey;
+import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -29,6 +31,7 @@ final class Writes {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         try (ResilientGrid grid = ResilientGrid.open(client, Path.of(arguments[0]))) {
             writePlainly(client);
+            countAndLock(client);
             writeResiliently(grid, arguments[2]);
         } finally {
             client.shutdown();
@@ -70,6 +73,20 @@ final class Writes {
         notes.set("long".repeat(600), "has a long key");
         notes.set("evicted", "for a while");
         notes.evict("evicted");
+    }
+
+    /** The jar grid-locks gives an application this same subsystem, but it is not in the archive's folder lib. */
+    private static void countAndLock(HazelcastInstance client) {
+        try (StoredSubsystem subsystem = new StoredSubsystem(client)) {
+            subsystem.getAtomicLong("invoices").addAndGet(41);
+            subsystem.getAtomicLong("invoices@shop").set(-7);
+            subsystem.getAtomicReference("opening").set(LocalDate.of(2026, 1, 31));
+            FencedLock lock = subsystem.getLock("billing");
+            for (int fence = 1; fence <= 3; fence++) {
+                lock.lock();
+                lock.unlock();
+            }
+        }
     }
 
     /** While the member is paused, the resilient maps write directly to the shards. */

@@ -39,6 +39,7 @@ maps:
   devices: {key-format: uuid, value-format: text}
   prices: {key-format: integer, value-format: text, read-from: primary, outside-writes: seen-at-once, keep-for: 6h}
   notes: {key-format: any, value-format: any, semantics: plain}
+  __throughline.locks: {key-format: any, value-format: text, semantics: cache, entry-ttl: row, whole-map-calls: refuse}
   # The user's tables come last, because the first start has to leave them out.
   customers:
     table: customers

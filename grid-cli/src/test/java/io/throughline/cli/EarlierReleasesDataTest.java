@@ -3,7 +3,9 @@ package io.throughline.cli;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -11,6 +13,8 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.YamlConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.cp.CPSubsystem;
+import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryEvictedListener;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
@@ -26,6 +30,8 @@ import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.LocksMap;
+import io.throughline.mapstore.statement.Receipts;
 import io.throughline.tls.GridTls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +45,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +72,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class EarlierReleasesDataTest {
 
+    private static final Path RELEASES = Path.of("src/test/resources/releases");
     private static final String DATABASE = "earlier_release";
 
     /** Or the next one that is free. */
@@ -89,12 +97,17 @@ class EarlierReleasesDataTest {
     }
 
     private void open(String release) throws IOException, SQLException {
-        data = Path.of("src/test/resources/releases", release);
+        data = RELEASES.resolve(release);
         open(data);
     }
 
-    /** Its rows on the shards of the grid that runs, its files with the addresses of these, and a member of today's. */
     private void open(Path stored) throws IOException, SQLException {
+        restore(stored);
+        startMember();
+    }
+
+    /** Puts the stored rows on the shards of the grid that runs, and gives the stored files the addresses of those shards. */
+    private void restore(Path stored) throws IOException, SQLException {
         GridState state = beside.existingState();
         Files.createDirectories(directory.config());
         String yaml = Files.readString(stored.resolve("throughline.yaml"))
@@ -112,7 +125,9 @@ class EarlierReleasesDataTest {
         }
         Files.writeString(directory.throughlineYaml(), yaml);
         Files.copy(stored.resolve("hazelcast.yaml"), directory.hazelcastYaml());
+    }
 
+    private void startMember() throws IOException {
         Config hazelcast = new YamlConfigBuilder(directory.hazelcastYaml().toString()).build();
         hazelcast
                 .getNetworkConfig()
@@ -127,7 +142,7 @@ class EarlierReleasesDataTest {
                         GridState.Phase.RUNNING,
                         ProcessHandle.current().pid(),
                         List.of(new GridState.Member("member-1", address, "", 0)),
-                        state.shards())
+                        beside.existingState().shards())
                 .write(directory.stateFile());
     }
 
@@ -148,6 +163,65 @@ class EarlierReleasesDataTest {
         for (GridState.Shard shard : beside.existingState().shards()) {
             sql(shard, "throughline", "DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)");
             sql(shard, "throughline", "DROP ROLE IF EXISTS " + USER);
+        }
+    }
+
+    @Test
+    void the_simple_maps_of_0_5_0_are_read_written_audited_exported_and_imported() throws IOException, SQLException {
+        is_read_written_audited_exported_and_imported("0.5.0");
+    }
+
+    @Test
+    void each_kind_of_table_of_0_5_0_is_read_exported_and_imported() throws IOException, SQLException {
+        each_kind_of_table_is_read_exported_and_imported("0.5.0");
+        assertDeliveriesAreKept();
+        assertThePlainMapIsKept();
+    }
+
+    @Test
+    void a_secure_grid_of_0_5_0_keeps_its_rights_its_moved_partitions_and_its_locks(@Secure SharedGrid secure)
+            throws IOException, SQLException {
+        assertTheSecureGridIsKept("0.5.0", secure);
+        assertDeliveries();
+        assertCountersAndFencesGoOn();
+    }
+
+    @Test
+    void the_counters_and_fences_of_0_5_0_go_on_from_its_rows_and_from_its_export() throws IOException, SQLException {
+        open("0.5.0");
+        assertThat(exported(LocksMap.NAME)).isEqualTo(stored(LocksMap.NAME));
+        assertCountersAndFencesGoOn();
+
+        grid("import", LocksMap.NAME, copied(LocksMap.NAME + ".ndjson").toString());
+        assertCountersAndFencesGoOn();
+    }
+
+    /** These are the objects of writer/Writes.java. */
+    private void assertCountersAndFencesGoOn() {
+        CPSubsystem subsystem = member.getCPSubsystem();
+        assertThat(subsystem.getAtomicLong("invoices").incrementAndGet()).isEqualTo(42);
+        assertThat(subsystem.getAtomicLong("invoices@shop").get()).isEqualTo(-7);
+        assertThat(subsystem.<LocalDate>getAtomicReference("opening").get()).isEqualTo("2026-01-31");
+        FencedLock lock = subsystem.getLock("billing");
+        assertThat(lock.tryLockAndGetFence()).isEqualTo(4);
+        lock.unlock();
+    }
+
+    /** A member purges receipts that are older than a minute, so the test gives them a later date first. */
+    @Test
+    void the_receipts_of_0_5_0_still_tell_which_attempts_were_accepted() throws IOException, SQLException {
+        restore(RELEASES.resolve("0.5.0"));
+        GridState.Shard shard = beside.existingState().shards().get(0);
+        long tomorrow = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
+        sql(shard, DATABASE, "UPDATE throughline.receipt SET taken_at = " + tomorrow);
+        long accepted = count(shard, "SELECT min(id) FROM throughline.receipt, unnest(ids) AS id");
+        long neverSent = accepted - 1;
+        startMember();
+
+        try (Connection connection = connect(shard, DATABASE)) {
+            await().untilAsserted(() -> assertThat(
+                            Receipts.taken(connection, List.of(accepted, neverSent), System.currentTimeMillis()))
+                    .contains(Set.of(accepted)));
         }
     }
 
@@ -233,6 +307,10 @@ class EarlierReleasesDataTest {
         assertThat(count(beside.existingState().shards().get(0), "SELECT count(*) FROM throughline.backup_claim"))
                 .as("the backup claims of format 4")
                 .isPositive();
+        assertDeliveriesAreKept();
+    }
+
+    private void assertDeliveriesAreKept() throws IOException {
         assertDeliveries();
         assertThat(exported("deliveries")).isEqualTo(stored("deliveries"));
 
@@ -247,17 +325,18 @@ class EarlierReleasesDataTest {
 
     @Test
     void a_plain_map_of_0_3_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
-        assertThePlainMapIsKept("0.3.0");
+        open("0.3.0");
+        assertThePlainMapIsKept();
     }
 
     @Test
     @Tag("soak")
     void a_plain_map_of_0_4_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
-        assertThePlainMapIsKept("0.4.0");
+        open("0.4.0");
+        assertThePlainMapIsKept();
     }
 
-    private void assertThePlainMapIsKept(String release) throws IOException, SQLException {
-        open(release);
+    private void assertThePlainMapIsKept() throws IOException {
         assertThat(exported("notes")).isEqualTo(stored("notes"));
         assertEntriesOfThePlainMap();
 
@@ -284,7 +363,7 @@ class EarlierReleasesDataTest {
     /** The stored data has no password and no key, so it borrows those of a secure grid that runs. */
     private void assertTheSecureGridIsKept(String release, SharedGrid secure) throws IOException, SQLException {
         beside = GridDirectory.at(secure.directory());
-        data = Path.of("src/test/resources/releases", release);
+        data = RELEASES.resolve(release);
         Path stored = data.resolve("secure-and-moved");
         String password = UUID.randomUUID().toString();
         addUser(stored, password);
@@ -358,7 +437,7 @@ class EarlierReleasesDataTest {
     }
 
     /** These are the entries of writer/Writes.java. */
-    private void assertEntriesOfThePlainMap() {
+    private void assertEntriesOfThePlainMap() throws IOException {
         IMap<String, String> notes = member.getMap("notes");
         assertThat(Map.copyOf(notes))
                 .containsOnly(
@@ -370,7 +449,7 @@ class EarlierReleasesDataTest {
         assertThat(notes.get("long".repeat(600))).isEqualTo("has a long key");
         assertThat(notes.getEntryView("permanent").getExpirationTime()).isEqualTo(Long.MAX_VALUE);
         assertThat(Instant.ofEpochMilli(notes.getEntryView("lasting").getExpirationTime()))
-                .isBetween("2066-12-20T00:00:00Z", "2066-12-23T00:00:00Z");
+                .isCloseTo(storedEnd("notes", "lasting"), within(1, ChronoUnit.HOURS));
         assertThat(notes.getEntryView("idle").getMaxIdle())
                 .isEqualTo(Duration.ofDays(40 * 365).toMillis());
     }
@@ -459,6 +538,16 @@ class EarlierReleasesDataTest {
     /** Returns the lines of the release's export. */
     private Set<String> stored(String map) throws IOException {
         return new TreeSet<>(Files.readAllLines(data.resolve(map + ".ndjson")));
+    }
+
+    private Instant storedEnd(String map, String key) throws IOException {
+        for (String line : stored(map)) {
+            JsonNode entry = JSON.readTree(line);
+            if (entry.path("anyKey").asText().equals(key)) {
+                return Instant.parse(entry.path("expiresAt").textValue());
+            }
+        }
+        throw new AssertionError("The export of " + map + " lacks the key " + key);
     }
 
     private Set<String> keys(String map) throws IOException {

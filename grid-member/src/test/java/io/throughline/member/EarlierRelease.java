@@ -21,7 +21,8 @@ enum EarlierRelease {
     VERSION_0_1_0("25e2933"),
     VERSION_0_2_0("d63f366"),
     VERSION_0_3_0("d2d19a36"),
-    VERSION_0_4_0("447b7c67");
+    VERSION_0_4_0("447b7c67"),
+    VERSION_0_5_0("3eb94ebe");
 
     /** The modules that a member has been made of in any release, and the resilient client. Each release has only some of them. */
     private static final List<String> MODULES =

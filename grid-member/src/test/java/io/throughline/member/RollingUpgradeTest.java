@@ -20,6 +20,7 @@ import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Members of earlier releases and of this one are one cluster for as long as a rolling restart takes. Each release has to be compiled, so CI
- * upgrades only the newest one, and the soak the others.
+ * upgrades only the newest two, and the soak the others.
  */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("faults")
@@ -58,6 +60,9 @@ class RollingUpgradeTest {
     private static final int MEMBERS = 3;
     private static final String DATABASE = "rolling";
     private static final Duration READY_WITHIN = Duration.ofMinutes(2);
+    private static final String LOCKS = """
+              __throughline.locks: {key-format: any, value-format: text, semantics: cache, entry-ttl: row, whole-map-calls: refuse}
+            """;
 
     private final GridFolder folder = GridFolder.create(MEMBERS);
     private final List<MemberProcess> members = new ArrayList<>();
@@ -79,24 +84,46 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void a_secure_grid_of_0_5_0_serves_locks_and_resilient_clients_of_both_versions_while_it_is_upgraded(
+            @TempDir Path temporary) throws Exception {
+        AtomicLong rounds = new AtomicLong();
+        upgradeUnderResilientClients(EarlierRelease.VERSION_0_5_0.buildIn(temporary), LOCKS, client -> {
+            long round = rounds.incrementAndGet();
+            try (StoredSubsystem subsystem = new StoredSubsystem(client)) {
+                assertThat(subsystem.getAtomicLong("rounds").incrementAndGet()).isEqualTo(round);
+                assertThat(subsystem.getLock("upgrade").lockAndGetFence()).isEqualTo(round);
+                subsystem.getLock("upgrade").unlock();
+            }
+        });
+    }
+
+    @Test
     void a_secure_grid_of_0_4_0_serves_resilient_clients_of_both_versions_while_it_is_upgraded(@TempDir Path temporary)
             throws Exception {
-        List<Path> version040 = EarlierRelease.VERSION_0_4_0.buildIn(temporary);
+        upgradeUnderResilientClients(EarlierRelease.VERSION_0_4_0.buildIn(temporary), "", client -> {});
+    }
+
+    /** @param atEachStage is called before the upgrade, while the cluster has both versions, and afterwards */
+    private void upgradeUnderResilientClients(
+            List<Path> release, String moreMaps, Consumer<HazelcastInstance> atEachStage) throws Exception {
         TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
         beside.sql("shard-1", DATABASE).update(ResilientClients.CREATE_TABLE);
-        HazelcastInstance client = startSecurely(version040, tables, ResilientClients.DECLARATIONS);
+        HazelcastInstance client = startSecurely(release, tables, ResilientClients.DECLARATIONS + moreMaps);
         // Members that have just started would cause needless fallbacks.
         Files.writeString(settings(), "fallback: {cache-timeout: 1s}\n", APPEND);
         try (Load load = new Load(client.getMap("kv"));
                 ResilientClients resilient = new ResilientClients(folder, password, client)) {
-            resilient.connect(version040);
+            resilient.connect(release);
+            atEachStage.accept(client);
             upgradeOneMemberAndMovePartitions(client, tables);
+            atEachStage.accept(client);
             resilient.connectTodays();
             resilient.takeTurns();
             resilient.fallBackFrom(members.get(0));
             resilient.fallBackFrom(members.get(1));
 
             upgradeTheOtherMembers(client, tables);
+            atEachStage.accept(client);
             resilient.takeTurns();
             load.assertAllWritten();
         } finally {

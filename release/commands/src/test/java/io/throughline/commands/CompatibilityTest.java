@@ -78,7 +78,7 @@ class CompatibilityTest {
      * those of each release. Commit 6f123ea had no lists yet; its names are all in those of 25e2933, which is version 0.1.0.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"25e2933", "bfccb84", "b78b8bb", "d63f366", "d2d19a36", "447b7c67"})
+    @ValueSource(strings = {"25e2933", "bfccb84", "b78b8bb", "d63f366", "d2d19a36", "447b7c67", "3eb94ebe"})
     @Tag("slow")
     void the_lists_have_every_name_of_an_earlier_release(String commit) throws IOException, InterruptedException {
         List<String> lists = git(commit, "ls-tree", "--name-only", commit);
