@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Runs the tests of some tiers on an earlier build, two modules at a time: .ci/test-modules.py TIER[,TIER] MAVEN_COMMAND...
+"""Runs tests of the tiers slow and faults on an earlier build, two modules at a time: .ci/test-modules.py gate|rest MAVEN_COMMAND...
 
-Each module gets its own run of the command, with -PTIER and -pl, so it does not wait for the tests of the modules that it uses.
-That run covers all its tiers, so that they share servers, unless they keep different modules away.
+runs.py says which tests those are. Each module gets its own run of the command, with -PTIER and -pl, so it does not wait for the tests
+of the modules that it uses. That run covers both tiers, so that they share servers, unless they keep different modules away.
 A module's output is printed when it has ended. A failure does not stop the other modules.
 
 Two properties of a module's pom.xml, or of the tier's profile in it, keep other modules away:
@@ -10,16 +10,19 @@ Two properties of a module's pom.xml, or of the tier's profile in it, keep other
   tests.apart   The folders of the modules that must not run beside it, separated by spaces. A star means all.
 """
 
+import os
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass, replace
 from fnmatch import fnmatch
 from pathlib import Path
 from xml.etree import ElementTree
 
+from runs import PYTHON_MODULE, Test, tests_by_run
+
+TIERS = ("slow", "faults")
 # More would starve the members that the tests start on two cores.
 AT_A_TIME = 2
 LOGS = Path("target/ci-logs")
@@ -30,50 +33,65 @@ class Module:
     folder: str
     tiers: str
     apart: tuple[str, ...]
-    # The bytes of its tests in these tiers. They stand in for its duration.
-    size: int
+    tests: tuple[Test, ...]
+
+    @property
+    def size(self) -> int:
+        """The bytes of its tests stand in for its duration."""
+        return sum(source.stat().st_size for source in {test.source for test in self.tests})
 
     def shuns(self, other: "Module") -> bool:
         return any(fnmatch(other.folder, pattern) for pattern in self.apart)
 
 
-def modules(folder: Path, tier: str) -> Iterator[Module]:
-    """Yields the modules in and below this folder that have tests of the tier."""
-    text = (folder / "pom.xml").read_text()
-    pom = ElementTree.fromstring(text)
-    for child in pom.iterfind("{*}modules/{*}module"):
-        yield from modules(folder / (child.text or ""), tier)
-    # The tag in quotes also finds a tag that an annotation or a constant of the module supplies.
-    tests = [file for file in folder.glob("src/test/**/*.java") if f'"{tier}"'.encode() in file.read_bytes()]
-    has_script = tier == "slow" and "${tests.scripts.skip}" in text
-    if tests or has_script:
-        properties = {
-            element.tag.rpartition("}")[2]: element.text or ""
-            for place in ("{*}properties/*", f"{{*}}profiles/{{*}}profile[{{*}}id='{tier}']/{{*}}properties/*")
-            for element in pom.iterfind(place)
-        }
-        apart = properties.get("tests.apart", "") if properties.get("tests.forks", "1") == "1" else "*"
-        size = sum(file.stat().st_size for file in [*tests, *folder.glob("tests/*.py")])
-        yield Module(str(folder), tier, tuple(apart.split()), size)
+def kept_away(folder: str, tier: str) -> tuple[str, ...]:
+    pom = ElementTree.parse(Path(folder, "pom.xml"))
+    properties = {
+        element.tag.rpartition("}")[2]: element.text or ""
+        for place in ("{*}properties/*", f"{{*}}profiles/{{*}}profile[{{*}}id='{tier}']/{{*}}properties/*")
+        for element in pom.iterfind(place)
+    }
+    return tuple(properties.get("tests.apart", "").split()) if properties.get("tests.forks", "1") == "1" else ("*",)
 
 
-def merged(tiers: list[str]) -> list[Module]:
-    runs: dict[tuple[str, tuple[str, ...]], Module] = {}
-    for tier in tiers:
-        for module in list(modules(Path(), tier)) or sys.exit(f"No module has a test with the tag {tier}."):
-            key = (module.folder, module.apart)
-            first = runs.get(key)
-            runs[key] = replace(first, tiers=f"{first.tiers},{tier}", size=first.size + module.size) if first else module
-    return list(runs.values())
+def modules_of(tests: list[Test]) -> list[Module]:
+    modules: dict[tuple[str, tuple[str, ...]], Module] = {}
+    for tier in TIERS:
+        for folder in sorted({test.module for test in tests if test.tier == tier}):
+            own = tuple(test for test in tests if (test.module, test.tier) == (folder, tier))
+            module = Module(folder, tier, kept_away(folder, tier), own)
+            first = modules.get((folder, module.apart))
+            modules[folder, module.apart] = replace(first, tiers=f"{first.tiers},{tier}", tests=first.tests + own) if first else module
+    return list(modules.values())
 
 
-def run_tests(module: Module, maven: list[str]) -> tuple[bool, float]:
+def excludes(module: Module, others: list[Test]) -> str:
+    """Returns Surefire's patterns for the other run's tests. A list of our own would override the includes of a module's executions."""
+    shared = {test.source for test in module.tests}
+    patterns = {
+        test.source.as_posix().partition("/src/test/java/")[2] + (f"#{test.method}" if test.source in shared else "")
+        for test in others
+        if test.method
+    }
+    return "".join(f"{pattern}\n" for pattern in sorted(patterns))
+
+
+def run_tests(module: Module, other_run: list[Test], maven: list[str]) -> tuple[bool, float]:
     """Returns whether the module has passed, and its seconds."""
     begun = time.monotonic()
+    others = [test for test in other_run if test.module == module.folder and test.tier in TIERS]
+    excludes_file = log_of(module).with_suffix(".excludes").resolve()
+    excludes_file.write_text(excludes(module, others))
+    # Where two profiles set a property, the later one in pom.xml wins. That is right for tests.without, but not for tests.only.
+    command = [*maven, f"-P{module.tiers}", f"-Dtests.only={module.tiers}", f"-Dsurefire.excludesFile={excludes_file}"]
+    environment = dict(os.environ)
+    if module.folder == PYTHON_MODULE:
+        ignored = "".join(f" --ignore={os.path.relpath(test.source, PYTHON_MODULE)}" for test in others)
+        environment["PYTEST_ADDOPTS"] = environment.get("PYTEST_ADDOPTS", "") + ignored
     with log_of(module).open("wb") as log:
-        # Where two profiles set a property, the later one in pom.xml wins. That is right for tests.without, but not for tests.only.
-        command = [*maven, f"-P{module.tiers}", f"-Dtests.only={module.tiers}", "-pl", module.folder]
-        status = subprocess.call(command, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
+        status = subprocess.call(
+            [*command, "-pl", module.folder], env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT
+        )
     return status == 0, time.monotonic() - begun
 
 
@@ -81,9 +99,11 @@ def log_of(module: Module) -> Path:
     return LOGS / f"{module.tiers}-{module.folder.replace('/', '-')}.log"
 
 
-def main(tiers: str, maven: list[str]) -> int:
+def main(run: str, maven: list[str]) -> int:
+    tests = tests_by_run()
+    other_run = tests["rest" if run == "gate" else "gate"]
     # The modules that are hardest to pair come first, and then the longest, so that the last two end at about the same time.
-    waiting = sorted(merged(tiers.split(",")), key=lambda module: ("*" not in module.apart, not module.apart, -module.size))
+    waiting = sorted(modules_of(tests[run]), key=lambda module: ("*" not in module.apart, not module.apart, -module.size))
     running: dict[Future[tuple[bool, float]], Module] = {}
     outcomes: list[str] = []
     failed = False
@@ -95,7 +115,7 @@ def main(tiers: str, maven: list[str]) -> int:
                 if len(others) < AT_A_TIME and not any(module.shuns(other) or other.shuns(module) for other in others):
                     print(f"-- {module.folder} has begun, with its output in {log_of(module)}.", flush=True)
                     waiting.remove(module)
-                    running[threads.submit(run_tests, module, maven)] = module
+                    running[threads.submit(run_tests, module, other_run, maven)] = module
             for ended in wait(running, return_when=FIRST_COMPLETED).done:
                 module = running.pop(ended)
                 passed, seconds = ended.result()
@@ -108,4 +128,4 @@ def main(tiers: str, maven: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1], sys.argv[2:]) if len(sys.argv) > 2 else __doc__)
+    sys.exit(main(sys.argv[1], sys.argv[2:]) if len(sys.argv) > 2 and sys.argv[1] in ("gate", "rest") else __doc__)

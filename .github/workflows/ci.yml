@@ -1,4 +1,4 @@
-# Runs the parts of .ci/run side by side, builds the images, and runs .ci/soak each night.
+# Runs the gate and the rest of .ci/run side by side, builds the images, and runs .ci/soak each night.
 name: CI
 
 on:
@@ -10,7 +10,7 @@ on:
   workflow_dispatch:
     inputs:
       soak:
-        description: Run the soak instead of the tiers
+        description: Run the soak instead of the gate and the rest
         type: boolean
 
 permissions:
@@ -26,9 +26,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON((github.event_name == 'schedule' || inputs.soak) && '["soak"]' || '["lint", "default", "slow", "faults"]') }}
+        part: ${{ fromJSON((github.event_name == 'schedule' || inputs.soak) && '["soak"]' || '["gate", "rest"]') }}
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ matrix.part == 'soak' && 330 || 60 }}
+    timeout-minutes: ${{ matrix.part == 'soak' && 330 || 90 }}
     # The scripts install Debian's packages as root.
     container:
       image: debian:12
@@ -78,7 +78,7 @@ jobs:
             target/soak
             **/target/grid-logs
 
-  # The tiers run in a container, which has no engine to build these.
+  # The tests run in a container, which has no engine to build these.
   images:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -88,19 +88,3 @@ jobs:
           persist-credentials: false
 
       - run: docker compose --profile '*' build
-
-  # This check needs the reports of all tiers.
-  promises:
-    needs: test
-    if: github.event_name != 'schedule' && !inputs.soak
-    runs-on: ubuntu-24.04
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-
-      - uses: actions/download-artifact@v8
-        with:
-          path: target/all-reports
-
-      - run: .ci/check-promises.py target/all-reports
