@@ -22,6 +22,7 @@ import com.hazelcast.config.MapStoreConfig;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.config.QueueConfig;
+import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.journal.EventJournalReader;
 import com.hazelcast.jet.Util;
@@ -249,26 +250,44 @@ class ConfiguredMapsTest {
         map.set("k", "sent");
 
         for (HazelcastInstance reader : List.of(member, client)) {
-            assertThat(putsInJournal(reader, name, "k")).containsExactly("open", "paid", "sent");
+            assertThat(journalOf(reader, name, "k"))
+                    .filteredOn(Util.<String, String>mapPutEvents())
+                    .extracting(EventJournalMapEvent::getNewValue)
+                    .containsExactly("open", "paid", "sent");
         }
         awaitLine("The event journal is not stored, and also records entries that enter and leave memory.");
     }
 
-    /** Makes the calls of {@code Sources.mapJournal}, which by default takes the events {@code ADDED} and {@code UPDATED}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"renewed-journal", "cached-renewed-journal"})
+    void the_event_journal_has_no_removal_of_an_entry_that_gets_a_new_time_to_live(String name) {
+        IMap<String, String> map = client.getMap(name);
+        map.set("k", "open");
+
+        assertThat(map.setTtl("k", 1, TimeUnit.HOURS)).isTrue();
+
+        assertThat(journalOf(client, name, "k"))
+                .extracting(EventJournalMapEvent::getType)
+                .startsWith(EntryEventType.ADDED)
+                .doesNotContain(EntryEventType.REMOVED);
+    }
+
+    /** Reads the key's partition with the calls that {@code Sources.mapJournal} makes. */
     @SuppressWarnings("unchecked") // Hazelcast's proxies of a map implement this interface.
-    private static List<String> putsInJournal(HazelcastInstance reader, String map, String key) {
+    private static List<EventJournalMapEvent<String, String>> journalOf(
+            HazelcastInstance reader, String map, String key) {
         var journal = (EventJournalReader<EventJournalMapEvent<String, String>>) reader.getMap(map);
         int partition = reader.getPartitionService().getPartition(key).getPartitionId();
         long oldest = journal.subscribeToEventJournal(partition)
                 .toCompletableFuture()
                 .join()
                 .getOldestSequence();
-        List<String> values = new ArrayList<>();
-        journal.readFromEventJournal(oldest, 0, 20, partition, Util.mapPutEvents(), Util.mapEventNewValue())
+        List<EventJournalMapEvent<String, String>> events = new ArrayList<>();
+        journal.<EventJournalMapEvent<String, String>>readFromEventJournal(oldest, 0, 20, partition, null, null)
                 .toCompletableFuture()
                 .join()
-                .forEach(values::add);
-        return values;
+                .forEach(events::add);
+        return events;
     }
 
     @Test

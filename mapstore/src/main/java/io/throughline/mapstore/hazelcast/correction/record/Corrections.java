@@ -17,6 +17,7 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.tx.TxnDeleteOperation;
 import com.hazelcast.map.impl.tx.TxnLockAndGetOperation;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
@@ -149,8 +150,13 @@ final class Corrections {
                 + "' refuses putAllWithMetadata, because its entries would stay in memory only. Use putAll.");
     }
 
+    /** The row stays, so the event journal must record an eviction and not a removal. */
     private static void forgetEntry(State state) {
-        GridRecordStore.of(state).removeByKey(state.getKey(), false);
+        GridRecordStore records = GridRecordStore.of(state);
+        Record<?> record = records.getRecord(state.getKey());
+        if (record != null) {
+            records.removeOrEvictEntry(state.getKey(), record, true, false);
+        }
         state.getOperation().invalidateNearCache(state.getKey());
     }
 
