@@ -12,10 +12,23 @@ from collections.abc import Iterator
 from pathlib import Path
 from xml.etree import ElementTree
 
-from runs import GATE, PROMISED_TEST, PROMISES, Test, listed_in_gate, modules, tests_by_run
+from runs import (
+    GATE,
+    PROMISED_TEST,
+    PROMISES,
+    Test,
+    listed_in_gate,
+    modules,
+    promised,
+    sources,
+    tests_by_run,
+)
 
-# These measure, and run only when -Dtest names them (docs/internals/contributing.md#benchmarks).
-MEASUREMENTS = ("Benchmark", "Cost", "Trial")
+
+def measurements() -> set[str]:
+    """Returns the classes that run only when -Dtest names them: the manual's benchmarks, and the soak's trial."""
+    benchmarks = Path("docs/internals/contributing.md").read_text(encoding="utf-8").partition("## Benchmarks")[2]
+    return {*re.findall(r"`(\w+(?:Benchmark|Cost))`", benchmarks), "SabotageTrial"}
 
 
 def unreachable(tests: list[Test]) -> Iterator[str]:
@@ -29,6 +42,9 @@ def unreachable(tests: list[Test]) -> Iterator[str]:
             endings.append("Test")
         if not source.stem.endswith(tuple(endings)):
             yield f"{source} is in no run. In this module, the name of a test class must end with {' or '.join(endings)}."
+    for source in sorted(set(sources()) - {test.source for test in tests}):
+        if source.stem.endswith(("Test", "IT")):
+            yield f"{source} has no test method of its own, so runs.py cannot tell which run has it."
 
 
 def wrong_names(runs: dict[str, list[Test]]) -> Iterator[str]:
@@ -41,21 +57,25 @@ def wrong_names(runs: dict[str, list[Test]]) -> Iterator[str]:
     for row in rows:
         if not PROMISED_TEST.search(row):
             yield f"{PROMISES}: This promise names no test: {row}"
-        for promised in PROMISED_TEST.finditer(row):
-            name, methods = promised.groups("")
+        for test_name in PROMISED_TEST.finditer(row):
+            name, methods = test_name.groups("")
             if not any(test.is_named(name, methods) for test in runs["gate"]):
-                yield f"{PROMISES}: The gate has no test that matches {promised[0]}. Keep a short form of it in CI."
+                yield f"{PROMISES}: The gate has no test that matches {test_name[0]}. Keep a short form of it in CI."
             elif not methods and any(test.name == name for test in runs["soak"]):
-                yield f"{PROMISES}: Only the soak runs some tests of {promised[0]}. Name the methods that CI runs."
+                yield f"{PROMISES}: Only the soak runs some tests of {test_name[0]}. Name the methods that CI runs."
 
 
 def unreported(run: str, tests: list[Test], folder: Path) -> Iterator[str]:
     """count-tests.py judges the outcomes. Scripts write no report, and fail their module instead."""
     reported: dict[str, set[str]] = defaultdict(set)
+    # count-tests.py accepts some reasons for a skip, but a promise needs a test that has run.
+    promised_names = {name.removesuffix(".py") for name, _ in promised()} if run == "gate" else set()
     for file in folder.rglob("TEST-*.xml"):
         for case in ElementTree.parse(file).iter("testcase"):
             outermost = re.split(r"[$(]", case.get("classname", ""))[0]
             reported[outermost].add(re.split(r"\W", case.get("name", ""))[0])
+            if case.find("skipped") is not None and outermost.rpartition(".")[2] in promised_names:
+                yield f"{PROMISES} names {outermost}, but its test {case.get('name')} was skipped."
     for test in tests:
         if test.method:
             java_class = test.source.with_suffix("").as_posix().partition("/src/test/java/")[2].replace("/", ".")
@@ -67,7 +87,8 @@ def unreported(run: str, tests: list[Test], folder: Path) -> Iterator[str]:
 
 
 def problems(arguments: list[str]) -> Iterator[str]:
-    runs = {run: [test for test in tests if not test.name.endswith(MEASUREMENTS)] for run, tests in tests_by_run().items()}
+    exempt = measurements()
+    runs = {run: [test for test in tests if test.name not in exempt] for run, tests in tests_by_run().items()}
     if arguments:
         yield from unreported(arguments[0], runs[arguments[0]], Path(arguments[1]))
     else:

@@ -81,9 +81,13 @@ def java_tests(source: Path) -> Iterator[Test]:
             of_method, is_test = set(), False
 
 
-def all_tests() -> Iterator[Test]:
+def sources() -> list[Path]:
     listing = ["git", "ls-files", "--cached", "--others", "--exclude-standard", "*/src/test/java/*.java", "*/test_*.py"]
-    for source in filter(Path.exists, map(Path, subprocess.check_output(listing, text=True).splitlines())):
+    return [source for source in map(Path, subprocess.check_output(listing, text=True).splitlines()) if source.exists()]
+
+
+def all_tests() -> Iterator[Test]:
+    for source in sources():
         if source.suffix == ".java":
             yield from java_tests(source)
         else:
@@ -100,8 +104,12 @@ def listed_in_gate() -> list[tuple[str, str]]:
     return [line.split()[0].partition("#")[::2] for line in lines]
 
 
+def promised() -> list[tuple[str, str]]:
+    return PROMISED_TEST.findall(PROMISES.read_text(encoding="utf-8"))
+
+
 def tests_by_run() -> dict[str, list[Test]]:
-    named = listed_in_gate() + PROMISED_TEST.findall(PROMISES.read_text(encoding="utf-8"))
+    named = listed_in_gate() + promised()
     runs: dict[str, list[Test]] = {"gate": [], "rest": [], "soak": []}
     for test in all_tests():
         in_gate = test.tier == "default" or any(test.is_named(*each) for each in named)
