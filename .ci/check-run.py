@@ -71,8 +71,12 @@ def unreported(run: str, tests: list[Test], folder: Path) -> Iterator[str]:
     # count-tests.py accepts some reasons for a skip, but a promise needs a test that has run.
     promised_names = {name.removesuffix(".py") for name, _ in promised()} if run == "gate" else set()
     for file in folder.rglob("TEST-*.xml"):
-        for case in ElementTree.parse(file).iter("testcase"):
+        report = ElementTree.parse(file).getroot()
+        for case in report.iter("testcase"):
             outermost = re.split(r"[$(]", case.get("classname", ""))[0]
+            # ArchUnit leaves the package out.
+            if report.get("name", "").endswith(f".{outermost}"):
+                outermost = report.get("name", "")
             reported[outermost].add(re.split(r"\W", case.get("name", ""))[0])
             if case.find("skipped") is not None and outermost.rpartition(".")[2] in promised_names:
                 yield f"{PROMISES} names {outermost}, but its test {case.get('name')} was skipped."
