@@ -45,7 +45,7 @@ class Test:
         return self.source.name.removesuffix(".java") if self.source.suffix else self.module
 
     def is_named(self, name: str, methods: str) -> bool:
-        return name == self.name and (not self.method or fnmatchcase(self.method, methods or "*"))
+        return name in (self.name, self.module) and (not self.method or fnmatchcase(self.method, methods or "*"))
 
 
 def modules(folder: Path = Path()) -> Iterator[Path]:
@@ -86,16 +86,24 @@ def sources() -> list[Path]:
     return [source for source in map(Path, subprocess.check_output(listing, text=True).splitlines()) if source.exists()]
 
 
+def python_tests(source: Path, module: str) -> Iterator[Test]:
+    text = source.read_text(encoding="utf-8")
+    marked = text.count("@pytest.mark.soak")
+    all_marked = re.search(r"^pytestmark = .*mark\.soak", text, re.MULTILINE) or marked >= text.count("def test_")
+    if marked or all_marked:
+        yield Test(module, source, "", "soak")
+    if not all_marked:
+        yield Test(module, source, "", "slow")
+
+
 def all_tests() -> Iterator[Test]:
+    scripted = [module for module in modules() if "${tests.scripts.skip}" in (module / "pom.xml").read_text(encoding="utf-8")]
     for source in sources():
         if source.suffix == ".java":
             yield from java_tests(source)
         else:
-            is_soak = re.search(r"^pytestmark = .*mark\.soak", source.read_text(encoding="utf-8"), re.MULTILINE)
-            yield Test(PYTHON_MODULE, source, "", "soak" if is_soak else "slow")
-    for module in modules():
-        if str(module) != PYTHON_MODULE and "${tests.scripts.skip}" in (module / "pom.xml").read_text(encoding="utf-8"):
-            yield Test(str(module), module, "", "slow")
+            yield from python_tests(source, next((str(module) for module in scripted if module in source.parents), PYTHON_MODULE))
+    yield from (Test(str(module), module, "", "slow") for module in scripted if str(module) != PYTHON_MODULE)
 
 
 def listed_in_gate() -> list[tuple[str, str]]:
