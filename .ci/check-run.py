@@ -71,20 +71,16 @@ def unreported(run: str, tests: list[Test], folder: Path) -> Iterator[str]:
     # count-tests.py accepts some reasons for a skip, but a promise needs a test that has run.
     promised_names = {name.removesuffix(".py") for name, _ in promised()} if run == "gate" else set()
     for file in folder.rglob("TEST-*.xml"):
-        report = ElementTree.parse(file).getroot()
-        for case in report.iter("testcase"):
+        for case in ElementTree.parse(file).iter("testcase"):
             outermost = re.split(r"[$(]", case.get("classname", ""))[0]
-            # ArchUnit leaves the package out.
-            if report.get("name", "").endswith(f".{outermost}"):
-                outermost = report.get("name", "")
             reported[outermost].add(re.split(r"\W", case.get("name", ""))[0])
             if case.find("skipped") is not None and outermost.rpartition(".")[2] in promised_names:
                 yield f"{PROMISES} names {outermost}, but its test {case.get('name')} was skipped."
     for test in tests:
         if test.method:
             java_class = test.source.with_suffix("").as_posix().partition("/src/test/java/")[2].replace("/", ".")
-            # Surefire reports a class that was skipped as a whole as one test without a name.
-            if not reported[java_class] & {test.method, ""}:
+            # ArchUnit leaves the package out. Surefire reports a class that was skipped as a whole as one test without a name.
+            if not (reported[java_class] | reported[test.name]) & {test.method, ""}:
                 yield f"The {run} has no report of {test.name}#{test.method} in {test.module}."
         elif test.source.suffix and not any(test.source.stem in name.split(".") for name in reported):
             yield f"The {run} has no report of {test.source}. Check testpaths in pytest.ini."

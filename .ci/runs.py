@@ -5,7 +5,6 @@ and faults. Neither list says what is left out, so a new test always belongs to 
 """
 
 import re
-import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
@@ -81,9 +80,14 @@ def java_tests(source: Path) -> Iterator[Test]:
             of_method, is_test = set(), False
 
 
-def sources() -> list[Path]:
-    listing = ["git", "ls-files", "--cached", "--others", "--exclude-standard", "*/src/test/java/*.java", "*/test_*.py"]
-    return [source for source in map(Path, subprocess.check_output(listing, text=True).splitlines()) if source.exists()]
+def sources(folder: Path = Path()) -> Iterator[Path]:
+    """Yields the files that may have tests. Builds, local grids and Python's environments hold none of ours."""
+    for path in sorted(folder.iterdir()):
+        if not path.is_dir():
+            if fnmatchcase(path.as_posix(), "*/src/test/java/*.java") or path.match("test_*.py"):
+                yield path
+        elif not (path.name.startswith(".") or path.name in ("target", "node_modules") or (path / "pyvenv.cfg").exists()):
+            yield from sources(path)
 
 
 def python_tests(source: Path, module: str) -> Iterator[Test]:
