@@ -169,6 +169,8 @@ hazelcast:
     # expired: 4 s of tolerance, two heartbeats, and the time to live.
     hazelcast.heartbeat.interval.seconds: 1
     hazelcast.max.no.heartbeat.seconds: 11
+    # A client's connection is closed after this much silence, so that no write arrives on it later (docs/guides/clients.md).
+    hazelcast.client.max.no.heartbeat.seconds: 30
     # Two members that hear the oldest one and not each other: after so many heartbeats it drops one of them.
     hazelcast.partial.member.disconnection.resolution.heartbeat.count: 5
     # At a first start a member's name may be known a moment later than the member.

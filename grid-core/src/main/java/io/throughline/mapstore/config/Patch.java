@@ -148,6 +148,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Tells Near Caches of every change at once, also if their own client or member has caused it.",
             "A Near Cache serves an old value until its time to live is over."),
+    ABANDONED_CONNECTIONS(
+            Kind.CORRECTION,
+            LackedBy.NONE,
+            "Closes a client's other connections to a member when the client begins to use a new one.",
+            "A write that has failed with its connection can arrive late, and overwrite the same client's later writes."),
     STACKED_STORES(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

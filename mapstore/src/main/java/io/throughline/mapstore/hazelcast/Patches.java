@@ -18,6 +18,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.cluster.AbandonedConnections;
 import io.throughline.mapstore.hazelcast.correction.cluster.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.cluster.MemberRetries;
 import io.throughline.mapstore.hazelcast.correction.cluster.MergeFilter;
@@ -267,6 +268,7 @@ public final class Patches implements AutoCloseable {
             states.install(() -> PrematureDelete.proveRecognition(engine), Patch.CONDITIONAL_REMOVE);
         }
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
+        install(Patch.ABANDONED_CONNECTIONS, hooks -> AbandonedConnections.putInto(hooks.messages(), engine.getNode()));
         install(Patch.OBJECT_LISTS, hooks -> hooks.lists().filterWith(new UnlistedObjects()));
         startLease();
         shareViews();

@@ -27,6 +27,9 @@ public final class HazelcastSettings {
     /** Its threads wait for commits; 16 by default, so a sick shard could take them all (measured). */
     static final String STORE_POOL = "hz:map-store-offloadable";
 
+    /** Hazelcast waits 300 s, and a write that a silent connection still holds may arrive for that long. Clients send a heartbeat every 5 s. */
+    private static final int CLIENT_SILENCE_SECONDS = 30;
+
     /** A stock member lacks this property. */
     private static final String COMPLETED = "throughline.settings-completed";
 
@@ -55,6 +58,7 @@ public final class HazelcastSettings {
             hazelcast.addExecutorConfig(new ExecutorConfig(STORE_POOL, grid.partitions()));
         }
         setUnlessSet(hazelcast, ClusterProperty.PARTITION_COUNT.getName(), grid.partitions());
+        setUnlessSet(hazelcast, ClusterProperty.CLIENT_HEARTBEAT_TIMEOUT_SECONDS.getName(), CLIENT_SILENCE_SECONDS);
         LeaseSettings.complete(hazelcast, grid);
         LockSettings.publish(hazelcast, grid);
         SerializationFilters.complete(hazelcast, grid.allowedPackages());

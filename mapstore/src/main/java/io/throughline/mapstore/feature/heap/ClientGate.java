@@ -180,6 +180,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
             gates.countPause();
             allowance.addWaiter(waker);
         }
+        gates.countAsHeard(channel); // The client is not silent while this member does not read from it.
         asleep.set(true);
         return System.nanoTime() - waitBegan < LONGEST_WAIT_NANOS;
     }

@@ -10,6 +10,7 @@ import com.hazelcast.internal.networking.nio.NioInboundPipeline;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.hazelcast.hook.ClientConnections;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.heap.Allowance;
@@ -17,9 +18,11 @@ import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.ShardShares;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts a {@link ClientGate} on each client's connection, and holds what the gates of a member share. Each shard has one allowance for
@@ -40,6 +43,7 @@ final class ClientGates {
     private final Allowance writesWithoutPartition;
     private final Allowance transactions;
     private volatile boolean writesBlocked;
+    private volatile @Nullable ClientConnections connections;
 
     ClientGates(HeapLimits limits, MapLanes lanes, Outboxes outboxes, Overloads overloads, Counter pauses) {
         this.limits = limits;
@@ -64,7 +68,9 @@ final class ClientGates {
      * Hazelcast has no hook for a client's connection. But it makes the task for a client's login on the thread that reads the
      * connection, between two messages, and that is a safe moment to put a gate in front of its decoder.
      */
-    ClientMessages.Link atLogin(ClientMessages messages, Consumer<Throwable> whenBroken) {
+    ClientMessages.Link atLogin(ClientMessages messages, Consumer<Throwable> whenBroken)
+            throws ReflectiveOperationException {
+        connections = new ClientConnections();
         return (message, connection, next) -> {
             MessageTask task = next.create(message, connection);
             if (task instanceof AuthenticationBaseMessageTask && connection instanceof TcpServerConnection tcp) {
@@ -161,6 +167,10 @@ final class ClientGates {
 
     Allowance transactions() {
         return transactions;
+    }
+
+    void countAsHeard(Channel channel) {
+        Objects.requireNonNull(connections).countAsHeard(channel);
     }
 
     void countPause() {

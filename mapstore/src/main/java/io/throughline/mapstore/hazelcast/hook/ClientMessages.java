@@ -25,6 +25,8 @@ public final class ClientMessages {
     public enum Stage {
         /** Checks logins and rights. It is first, so no other link sees a message that it refuses. */
         SECURITY,
+        /** Closes a client's other connections when it begins to use a new one. */
+        ABANDONED_CONNECTIONS,
         /** Refuses the writes of Management Center. */
         MANAGEMENT_CENTER,
         /** Puts the heap's gate on the connection of a client that logs in. */

@@ -26,11 +26,15 @@ public final class BurstClient implements AutoCloseable {
     }
 
     public BurstClient(HazelcastInstance member, String cluster, String type) throws IOException {
+        this(member, cluster, type, UUID.randomUUID());
+    }
+
+    public BurstClient(HazelcastInstance member, String cluster, String type, UUID client) throws IOException {
         socket.connect(member.getCluster().getLocalMember().getSocketAddress());
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write("CP2".getBytes(StandardCharsets.US_ASCII));
         ask(List.of(ClientAuthenticationCodec.encodeRequest(
-                cluster, null, null, UUID.randomUUID(), type, (byte) 1, "5.7.0", "burst", List.of(), (byte) 0, false)));
+                cluster, null, null, client, type, (byte) 1, "5.7.0", "burst", List.of(), (byte) 0, false)));
     }
 
     /** Returns the answers in the order of the requests. */

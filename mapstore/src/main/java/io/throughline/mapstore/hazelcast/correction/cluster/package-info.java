@@ -1,4 +1,4 @@
-/** Corrections of how members join, split, merge and repeat calls. */
+/** Corrections of how members join, split, merge, repeat calls and treat the connections of clients. */
 @NullMarked
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
