@@ -20,6 +20,7 @@ from throughline.server import ReadOnlyHost, Server, StandbyHost, only_primary
 from throughline.session import early_row, set_up
 from throughline.settings import Host
 from throughline.silence import SocketTimeout, bounded
+from throughline.survey import History
 
 R = TypeVar("R")
 
@@ -89,21 +90,36 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         connection.server = server
         try:
             server.check_role(early_row(connection, statements.ROLE), read_only)
+            server.check_other_hosts(host, connection._history, lambda other: cls._history_of(server, other, parameters))
             server.check_timeline((host.name, host.port), connection._timeline, read_only)
         except psycopg.Error:
             connection.close()
             raise
         return connection
 
+    @classmethod
+    def _history_of(cls, server: Server, host: Host, parameters: Dict[str, Any]) -> Optional[History]:
+        with super().connect(server.conninfo(host), autocommit=True, prepare_threshold=None, **parameters) as connection:
+            connection.server = server
+            return connection._history()
+
+    def _history(self) -> Optional[History]:
+        row = self._row_if_told(statements.HISTORY)
+        return History(*row) if row else None
+
     def _timeline(self) -> int:
-        """Returns 0 if the server does not tell. Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
+        """Returns 0 if the server does not tell."""
+        row = self._row_if_told(statements.TIMELINE)
+        return int(row[0]) if row else 0
+
+    def _row_if_told(self, query: str) -> Optional[TupleRow]:
+        """Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
         try:
-            (timeline,) = early_row(self, statements.TIMELINE)
+            return early_row(self, query)
         except psycopg.Error:
             if self.closed:
                 raise
-            return 0
-        return int(timeline)
+            return None
 
     def _verify(self, host: Host) -> None:
         try:

@@ -19,7 +19,7 @@ _ROUND_SECONDS = 0.5
 class Search(Generic[C]):
     """One search. psycopg would try the hosts in turn, and spend a connect-timeout on each silent one for every connection.
 
-    The likely host is asked first, so a healthy shard sees one login. If it fails, or has not answered after half a second,
+    The likely host is asked first, and on a healthy shard no other. If it fails, or has not answered after half a second,
     all other hosts are asked, each on a thread of its own. While a silent host is still awaited, those that have answered
     are asked again every half second, because one of them is about to be promoted. The search ends with the first
     connection, or when every host has failed once. A connection that arrives after the end is closed.

@@ -11,6 +11,7 @@ from psycopg.conninfo import make_conninfo
 
 from throughline.clock import ShardClock
 from throughline.settings import Host, Settings
+from throughline.survey import History, Survey
 
 K = TypeVar("K")
 
@@ -56,6 +57,9 @@ class Server:
         self._settings = settings
         self._session = session
         self._newest = ("", 0), 0
+        # The highest timeline that the newest primary's host has had. A higher one than it has now was undone by a restore in place.
+        self._highest = 0
+        self._survey = Survey(hosts)
         self._lock = threading.Lock()
 
     def conninfo(self, host: Host) -> str:
@@ -71,6 +75,22 @@ class Server:
         if self._session == "read-write" and is_read_only and not may_be_read_only:
             raise ReadOnlyHost(
                 "is read-only (default_transaction_read_only), and serves reads only while all other hosts answer as standbys"
+            )
+
+    def check_other_hosts(self, host: Host, own: Callable[[], History | None], read: Callable[[Host], History | None]) -> None:
+        """Refuses a primary that another host of the shard shows to have been replaced."""
+        history = own() if self._session == "read-write" and len(self.hosts) > 1 else None
+        if history is None:
+            return
+        with self._lock:
+            newest, timeline = self._newest
+            undone = self._highest if Host(*newest) == host else 0
+        others = self._survey.beside(host, history, Host(*newest) if 0 < timeline < history.timeline else None, read)
+        successor = history.successor_among(others, undone)
+        if successor is not None:
+            raise psycopg.OperationalError(
+                f"is a former primary: it is on timeline {history.timeline}, and {successor} is on {others[successor].timeline}."
+                " Stop it. If the shard was restored there, stop the other host instead, and clone it again"
             )
 
     def check_timeline(self, address: tuple[str, int], read: Callable[[], int], read_only: bool = False) -> None:
@@ -89,6 +109,7 @@ class Server:
                     f"is a former primary: it is on timeline {found}, and {Host(*newest)} was on {timeline}."
                     " Stop it, or restart this process if the shard was restored or rebuilt there"
                 )
+            self._highest = max(self._highest, found) if address == newest else found
             self._newest = address, found
 
     def verify(self, row: tuple[Any, ...] | None, asked: float, answered: float) -> bool:

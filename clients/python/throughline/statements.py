@@ -40,7 +40,21 @@ UNION ALL SELECT set_config('lock_timeout', '{LOCK_LIMIT_MILLIS}ms', false)"""
 # libpq's target_session_attrs would believe the parameter in_hot_standby, of which PgBouncer reports the value from before a failover.
 ROLE = "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean"
 
-TIMELINE = "SELECT ('x' || left(pg_walfile_name(pg_current_wal_flush_lsn()), 8))::bit(32)::int"
+_CURRENT_TIMELINE = "('x' || left(pg_walfile_name(pg_current_wal_flush_lsn()), 8))::bit(32)::int"
+
+TIMELINE = f"SELECT {_CURRENT_TIMELINE}"
+
+# HostHistory.java explains it.
+HISTORY = f"""
+SELECT (pg_control_system()).system_identifier,
+       CASE WHEN pg_is_in_recovery()
+            THEN greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline, received_tli)
+            ELSE {_CURRENT_TIMELINE} END,
+       CASE WHEN pg_is_in_recovery() THEN receiver.pid IS NOT NULL
+            ELSE EXISTS (SELECT FROM pg_stat_replication AS sender JOIN pg_stat_activity AS session USING (pid)
+                         WHERE session.datid IS NULL AND (sender.state IS NULL OR sender.replay_lsn IS NOT NULL)) END,
+       coalesce(received_tli, 0)
+FROM (SELECT) AS one LEFT JOIN pg_stat_wal_receiver AS receiver ON coalesce(status, 'streaming') = 'streaming'"""
 
 WHOSE_SHARD_AND_CLOCK = f"SELECT shard, {_NOW} FROM throughline.grid"
 

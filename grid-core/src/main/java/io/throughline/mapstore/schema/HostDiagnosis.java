@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.shard.NoPrimary;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -21,8 +22,12 @@ public final class HostDiagnosis {
         this.connections = connections;
     }
 
-    String of(ShardConfig shard) {
-        return shard.hosts().stream().map(host -> host + " " + state(host)).collect(joining("; "));
+    /** @param failure of the search for the primary, which alone compares the hosts */
+    String of(ShardConfig shard, SQLException failure) {
+        return shard.hosts().stream()
+                .map(host ->
+                        host + " " + NoPrimary.asFormerPrimary(failure, host).orElseGet(() -> state(host)))
+                .collect(joining("; "));
     }
 
     private String state(HostAndPort host) {

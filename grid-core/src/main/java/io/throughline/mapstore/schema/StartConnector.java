@@ -125,7 +125,7 @@ public final class StartConnector {
                             "Waiting for the primary of {}, for another {} s: {}",
                             shard.name(),
                             Duration.between(now, deadline).toSeconds(),
-                            new HostDiagnosis(connections).of(shard));
+                            new HostDiagnosis(connections).of(shard, e));
                     nextLine = now.plus(BETWEEN_LOG_LINES);
                 }
             }
@@ -150,7 +150,7 @@ public final class StartConnector {
                     + " and connections.tls in " + file + " with that shard's settings";
         }
         return shard.name() + ": no primary was reached within " + startTimeout.toSeconds()
-                + "s (connections.start-timeout): " + new HostDiagnosis(connections).of(shard)
+                + "s (connections.start-timeout): " + new HostDiagnosis(connections).of(shard, failure)
                 + ". Start that shard, or correct shards." + shard.name() + ".hosts in " + file;
     }
 }

@@ -9,7 +9,8 @@ import java.sql.Statement;
 
 /**
  * Remembers which host of a shard was primary last, and on which timeline. Each promotion begins a higher timeline, so another host that
- * takes writes on a lower one was replaced and does not know it. Thread-safe.
+ * takes writes on a lower one was replaced and does not know it. The higher timeline may be one that this process has seen, or one that
+ * another host of the shard tells now ({@link HostSurvey}). Thread-safe.
  */
 final class NewestPrimary {
 
@@ -21,10 +22,15 @@ final class NewestPrimary {
 
     private static final int UNKNOWN = 0;
 
+    private final HostSurvey survey;
     private HostAndPort host;
     private int timeline = UNKNOWN;
 
-    NewestPrimary(HostAndPort first) {
+    /** The highest timeline that {@link #host} has had. A higher one than it has now was undone by a restore in place. */
+    private int highest = UNKNOWN;
+
+    NewestPrimary(HostAndPort first, HostSurvey survey) {
+        this.survey = survey;
         this.host = first;
     }
 
@@ -37,13 +43,13 @@ final class NewestPrimary {
         if (isReadOnly(connection)) {
             throw new NoPrimary.ReadOnlyHost(candidate);
         }
-        admit(candidate, timelineOf(connection), true);
+        admit(candidate, connection, true);
     }
 
     /** Admits a host that may be read-only, after all other hosts have answered as standbys. */
     void admitOnlyPrimary(HostAndPort candidate, Connection connection) throws SQLException {
         boolean writable = !isReadOnly(connection);
-        admit(candidate, timelineOf(connection), writable);
+        admit(candidate, connection, writable);
     }
 
     /** @throws NoPrimary.StandbyHost if the server is no primary at all */
@@ -57,12 +63,48 @@ final class NewestPrimary {
         }
     }
 
-    /** The same host may go back to a lower timeline if it takes writes, because a restore in place does that. */
-    private synchronized void admit(HostAndPort candidate, int found, boolean writable) throws SQLException {
-        if (found != UNKNOWN && found < timeline && !(writable && candidate.equals(host))) {
-            throw NoPrimary.otherRole("is a former primary: it is on timeline " + found + ", and " + host + " was on "
-                    + timeline + ". Stop it, or restart this process if the shard was restored or rebuilt there");
+    private void admit(HostAndPort candidate, Connection connection, boolean writable) throws SQLException {
+        HostHistory history =
+                survey.hasOneHost() ? null : HostHistory.of(connection).orElse(null);
+        if (history != null) {
+            refuseIfReplaced(candidate, history);
         }
+        remember(candidate, history == null ? timelineOf(connection) : history.timeline(), writable);
+    }
+
+    private void refuseIfReplaced(HostAndPort candidate, HostHistory history) throws SQLException {
+        HostAndPort replaced;
+        int undone;
+        synchronized (this) {
+            replaced = timeline != UNKNOWN && timeline < history.timeline() ? host : null;
+            undone = candidate.equals(host) ? highest : UNKNOWN;
+        }
+        try {
+            var successor = history.successorAmong(survey.beside(candidate, history, replaced), undone);
+            if (successor.isPresent()) {
+                throw new NoPrimary.FormerHost(
+                        candidate,
+                        history.timeline(),
+                        successor.get().getKey() + " is on "
+                                + successor.get().getValue().timeline()
+                                + ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("the wait for the other hosts' timelines was interrupted", "08001", e);
+        }
+    }
+
+    /** The same host may go back to a lower timeline if it takes writes, because a restore in place does that. */
+    private synchronized void remember(HostAndPort candidate, int found, boolean writable) throws SQLException {
+        if (found != UNKNOWN && found < timeline && !(writable && candidate.equals(host))) {
+            throw new NoPrimary.FormerHost(
+                    candidate,
+                    found,
+                    host + " was on " + timeline
+                            + ". Stop it, or restart this process if the shard was restored or rebuilt there");
+        }
+        highest = candidate.equals(host) ? Math.max(highest, found) : found;
         host = candidate;
         timeline = found;
     }

@@ -51,7 +51,27 @@ public final class NoPrimary {
         }
     }
 
+    /** The answer of a host that was replaced as the primary, and does not know it. */
+    static final class FormerHost extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient HostAndPort host;
+
+        FormerHost(HostAndPort host, int timeline, String evidence) {
+            super("is a former primary: it is on timeline " + timeline + ", and " + evidence, UNABLE_TO_CONNECT);
+            this.host = host;
+        }
+    }
+
     private NoPrimary() {}
+
+    /** Returns what a failed search has said about this host, if it was a former primary. */
+    public static Optional<String> asFormerPrimary(SQLException summary, HostAndPort host) {
+        return Stream.of(summary.getSuppressed())
+                .filter(answer -> answer instanceof FormerHost former && host.equals(former.host))
+                .map(answer -> String.valueOf(answer.getMessage()))
+                .findFirst();
+    }
 
     /**
      * Returns the read-only host of a failed search, if all other hosts have answered as standbys. A host that gave any other answer, or

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One search for a shard's primary, in which no host waits for another.
  *
- * <p>The last known primary is asked first, so a healthy shard sees one login. If it fails, or has not answered after half a second, all other
+ * <p>The last known primary is asked first, and {@link NewestPrimary} judges each answer. If it fails, or has not answered after half a second, all other
  * hosts are asked, each on a thread of its own. While a silent host is still awaited, those that have answered are asked again every
  * half second, because one of them is about to be promoted. The search ends with the first primary, or when every host has failed once.
  * A connection that arrives after the end is closed.

@@ -24,7 +24,7 @@ public final class ShardPrimary implements ConnectionSource {
     public ShardPrimary(ShardConfig shard, Function<HostAndPort, DataSource> sources) {
         this.shard = shard;
         this.sources = sources;
-        this.newest = new NewestPrimary(shard.hosts().get(0));
+        this.newest = new NewestPrimary(shard.hosts().get(0), new HostSurvey(shard, sources));
     }
 
     /** Returns the host that was found to be the primary last, or the first host before any search. */

@@ -20,6 +20,7 @@ import io.throughline.mapstore.routing.LiveRoutes;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.routing.Share;
+import io.throughline.mapstore.schema.StartConnector;
 import io.throughline.mapstore.store.ShardAccess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +30,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,67 @@ class ShardPrimaryTest {
             assertThatThrownBy(primary::getConnection)
                     .hasMessageContaining(former.address() + " is a former primary: it is on timeline 1, and "
                             + promoted.address() + " was on 2");
+        }
+    }
+
+    @Test
+    void a_new_process_learns_of_a_failover_from_the_other_hosts() throws SQLException {
+        try (HandMadeServer former = HandMadeServer.start();
+                HandMadeServer promoted = former.standby("promoted");
+                HandMadeServer follower = former.standby("follower")) {
+            former.execute("postgres", "CREATE ROLE plain LOGIN PASSWORD '" + former.password() + "'");
+            for (HandMadeServer standby : List.of(promoted, follower)) {
+                await().until(() ->
+                        standby.one("SELECT to_regrole('plain') IS NOT NULL").equals("t"));
+            }
+            promoted.promote();
+            List<HostAndPort> hosts = hostsOf(former, promoted, follower);
+            for (String role : List.of("postgres", "plain")) {
+                assertThat(portFoundBy(role, former, hosts))
+                        .as("a standby that was promoted by mistake is ignored")
+                        .isEqualTo(former.port());
+            }
+            ShardPrimary running = connectionsTo(former).primaryOf(new ShardConfig("shard-1", hosts));
+            running.getConnection().close();
+
+            follower.stop();
+            follower.configure("primary_conninfo = 'host=127.0.0.1 port=" + promoted.port() + " user=postgres password="
+                    + former.password() + "'");
+            follower.startAgain();
+            await().until(() -> follower.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE received_tli = 2")
+                    .equals("1"));
+
+            for (String role : List.of("postgres", "plain")) {
+                assertThat(portFoundBy(role, former, hosts)).isEqualTo(promoted.port());
+            }
+            await().until(() -> {
+                running.getConnection().close();
+                return running.host().port() == promoted.port();
+            });
+            ShardConfig withoutPrimary = new ShardConfig("shard-1", hostsOf(former, follower));
+            assertThatThrownBy(() -> new StartConnector(
+                                    connectionsTo(former),
+                                    Path.of("file"),
+                                    "database",
+                                    InstantSource.system(),
+                                    Duration.ZERO)
+                            .open(List.of(withoutPrimary)))
+                    .hasMessageContaining(former.address() + " is a former primary: it is on timeline 1, and "
+                            + follower.address() + " is on 2");
+        }
+    }
+
+    private static List<HostAndPort> hostsOf(HandMadeServer... servers) {
+        return Stream.of(servers)
+                .map(server -> HostAndPort.parse(server.address()))
+                .toList();
+    }
+
+    private static int portFoundBy(String role, HandMadeServer any, List<HostAndPort> hosts) throws SQLException {
+        try (Connection connection = connectionsTo(any, role)
+                .primaryOf(new ShardConfig("shard-1", hosts))
+                .getConnection()) {
+            return portOf(connection);
         }
     }
 
@@ -143,9 +207,13 @@ class ShardPrimaryTest {
     }
 
     private static ShardConnections connectionsTo(HandMadeServer server) {
+        return connectionsTo(server, "postgres");
+    }
+
+    private static ShardConnections connectionsTo(HandMadeServer server, String role) {
         return new ShardConnections(
                 "postgres",
-                new Credentials("postgres", new Secret(server.password())),
+                new Credentials(role, new Secret(server.password())),
                 new ConnectionsConfig(1, TIMEOUT, TIMEOUT, TIMEOUT, Tls.DISABLE, null),
                 "a test");
     }
