@@ -97,8 +97,8 @@ public enum Patch {
     ROW_CONDITIONS(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Lets the row decide conditional writes, entry processors and getForUpdate, if other programs write the map too.",
-            "These calls decide in memory, and can overwrite a change by SQL. Use the resilient map's putIfAbsent and replace."),
+            "Lets the row decide conditional writes, entry processors and getForUpdate.",
+            "These calls decide in memory, and can overwrite a direct write or a change by SQL. Use the resilient map's putIfAbsent and replace."),
     PROCESSOR_VALUES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,

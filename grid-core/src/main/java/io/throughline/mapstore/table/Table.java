@@ -53,8 +53,6 @@ public interface Table {
         ROW_ENDS,
         /** The map has {@code semantics: plain}. Each row also has a {@link Lifetime}, and an application's eviction deletes it. */
         PLAIN,
-        /** Other programs are expected to write too, so the row decides each write that depends on a value. */
-        OTHER_WRITERS,
         /** The triggers of the change feed are on the table. */
         CHANGE_NOTES
     }

@@ -109,7 +109,7 @@ class StoreCallsTest {
                         (kv, key) -> kv.putIfAbsent(key, "new"),
                         answers(null, 1, 1),
                         answers("old", 0, 1),
-                        answers("old", 0, 0)),
+                        answers("old", 0, 1)),
                 new Documented(
                         "replace",
                         (kv, key) -> kv.replace(key, "new"),
@@ -144,15 +144,9 @@ class StoreCallsTest {
                         (kv, key) -> kv.remove(key, "another"),
                         answers(false, 0, 1),
                         answers(false, 0, 1),
-                        answers(false, 0, 0)),
+                        answers(false, 0, 1)),
                 new Documented(
-                        "delete", silent(IMap::delete), answers(null, 1, 0), answers(null, 1, 0), answers(null, 1, 0)),
-                new Documented(
-                        "removeAll",
-                        silent((kv, key) -> kv.removeAll(Predicates.equal("__key", key))),
-                        answers(null, 0, 0),
-                        answers(null, 0, 0),
-                        answers(null, 1, 0)));
+                        "delete", silent(IMap::delete), answers(null, 1, 0), answers(null, 1, 0), answers(null, 1, 0)));
     }
 
     private static Stream<Documented> memoryOnly() {
@@ -190,6 +184,21 @@ class StoreCallsTest {
         AtomicReference<@Nullable Object> answer = new AtomicReference<>();
         Traffic traffic = Traffic.during(grid, () -> answer.set(call.on(kv, key)));
         return new Observed(answer.get(), traffic.stores(), traffic.loads());
+    }
+
+    /** It loads the rows of all entries in memory, so the loads depend on what other tests have left there. */
+    @Test
+    void remove_all_deletes_the_matching_rows_of_what_is_in_memory_and_no_others() {
+        String cold = grid.freshKey();
+        String warm = grid.freshKey();
+        kv.set(cold, "stays");
+        kv.evict(cold);
+        kv.set(warm, "goes", 60, TimeUnit.SECONDS);
+
+        Traffic traffic = Traffic.during(grid, () -> kv.removeAll(Predicates.in("__key", cold, warm)));
+
+        assertThat(traffic.stores()).isEqualTo(1);
+        assertThat(kv.getAll(Set.of(cold, warm))).isEqualTo(Map.of(cold, "stays"));
     }
 
     @Test

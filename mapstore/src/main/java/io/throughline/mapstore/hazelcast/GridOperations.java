@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast;
 
+import com.hazelcast.cluster.memberselector.MemberSelectors;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.iteration.IterationPointer;
@@ -166,17 +167,20 @@ final class GridOperations extends MapOperationProviders {
         }
 
         /**
-         * Hazelcast's transactions (5.7.0, {@code TransactionalMapProxySupport}) load for {@code getForUpdate} only, and take a key that
-         * isn't in memory for one that doesn't exist: {@code putIfAbsent} would overwrite its row. Other members, older ones too, know
-         * what is asked for.
-         *
-         * <p>Members that can serve a map with other writers load a missing key anyway. There, a load also makes the commit depend on the row.
+         * Hazelcast's transactions (5.7.0, {@code TransactionalMapProxySupport}) ask for a load in {@code getForUpdate} only, which makes
+         * the commit depend on the row. Our owners load a missing key without being asked. One of 0.1.0 or earlier, which reports no
+         * patches, would take it for a key that does not exist.
          */
         @Override
         public MapOperation createTxnLockAndGetOperation(
                 String map, Data key, long timeout, long ttl, UUID owner, boolean load, boolean blockReads) {
             boolean loads = load
-                    || !StoreArguments.of(service.getMapContainer(map)).store().hasOtherWriters();
+                    || service
+                            .getNodeEngine()
+                            .getClusterService()
+                            .getMembers(MemberSelectors.DATA_MEMBER_SELECTOR)
+                            .stream()
+                            .anyMatch(member -> !PatchAttributes.areReportedBy(member));
             return super.createTxnLockAndGetOperation(map, key, timeout, ttl, owner, loads, blockReads);
         }
     }

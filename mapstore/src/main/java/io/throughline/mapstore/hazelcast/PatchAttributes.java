@@ -59,9 +59,13 @@ public final class PatchAttributes {
         return GridMembers.namesItsGrid(member);
     }
 
+    static boolean areReportedBy(Member member) {
+        return member.getAttribute(REPORTS) != null;
+    }
+
     /** Returns the patches that were missing or switched off when a member started, or nothing if it does not report its patches. */
     public static Optional<List<PatchStatus>> lacking(Member member) {
-        if (member.getAttribute(REPORTS) == null) {
+        if (!areReportedBy(member)) {
             return Optional.empty();
         }
         List<PatchStatus> lacking = new ArrayList<>();

@@ -27,6 +27,7 @@ import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Fingerprint;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
@@ -203,16 +204,19 @@ public final class GridMapStore
      */
     @Override
     public void storeAll(Map<Object, @Nullable Object> entries) {
-        storeAllAndKeep(entries, Conditions.NONE);
+        beginStoreAll(entries, Conditions.NONE).await();
     }
 
     @Override
-    public StoreArguments.BulkStore beginStoreAll(Map<Object, @Nullable Object> entries) {
+    public StoreArguments.BulkStore beginStoreAll(Map<Object, @Nullable Object> entries, Conditions conditions) {
         Map<Object, Object> rows = new HashMap<>();
-        WritesTogether<PendingWrite> writes = sendAll(entries, Conditions.NONE, rows);
+        WritesTogether<PendingWrite> writes = sendAll(entries, conditions, rows);
         return new StoreArguments.BulkStore() {
             @Override
             public Map<Object, Object> await() {
+                if (conditions.changed() != null) {
+                    writes.leftAlone(conditions.changed());
+                }
                 writes.end(map().table().keyType()::print);
                 return rows;
             }
@@ -222,13 +226,6 @@ public final class GridMapStore
                 writes.resume(ShardLanes::successorOf);
             }
         };
-    }
-
-    @Override
-    public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions) {
-        Map<Object, Object> rows = new HashMap<>();
-        sendAll(entries, conditions, rows).end(map().table().keyType()::print);
-        return rows;
     }
 
     /** @param rows collects the rows that are read back */
@@ -250,9 +247,6 @@ public final class GridMapStore
                             map().partitionOf(key),
                             conditions.expected().applyAsLong(key)));
         });
-        if (changed != null) {
-            writes.leftAlone(changed);
-        }
         return writes;
     }
 
@@ -296,10 +290,11 @@ public final class GridMapStore
      * Checks a write as a store would, and returns it without sending it. Whoever sends it must call {@link #ended}.
      *
      * @param write has no value for a delete
+     * @param expected the {@link Fingerprint} that the row must have
      */
-    public PendingWrite check(Object key, TimedWrite write) {
+    public PendingWrite check(Object key, TimedWrite write, long expected) {
         Verb verb = write.value() == null ? Verb.REMOVE : Verb.PUT;
-        return pending(verb, key, write, map().partitionOf(key), Fingerprint.ANY);
+        return pending(verb, key, write, map().partitionOf(key), expected);
     }
 
     /** Tells the map's features that a queued write has an outcome. */
@@ -400,15 +395,22 @@ public final class GridMapStore
         return values;
     }
 
+    /** A document or record of a user's table is made from the row's columns, and need not have the text that PostgreSQL hashes. */
     @Override
-    public boolean storesText() {
-        return map().table().valueType().javaType() == String.class;
+    public boolean hasFingerprint(int serializedType) {
+        ValueType values = map().table().valueType();
+        return (!readsBack() || values.javaType() == String.class)
+                && (values.isSerialized() || values.serializedType() == serializedType);
     }
 
     @Override
-    public boolean hasOtherWriters() {
-        MapWiring wired = map;
-        return wired != null && wired.table().has(Trait.OTHER_WRITERS);
+    public long fingerprintOf(Object value) {
+        return Fingerprint.of(map().table().valueType().toBytes(value));
+    }
+
+    @Override
+    public boolean isWatched() {
+        return map().table().has(Trait.CHANGE_NOTES);
     }
 
     @Override

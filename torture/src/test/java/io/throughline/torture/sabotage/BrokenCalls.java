@@ -32,8 +32,8 @@ public final class BrokenCalls {
 
     private BrokenCalls() {}
 
-    public static PendingWrite check(GridMapStore store, Object key, TimedWrite value, Object row) {
-        return FIRST_WRITES.computeIfAbsent(row, same -> store.check(key, value));
+    public static PendingWrite check(GridMapStore store, Object key, TimedWrite value, long expected, Object row) {
+        return FIRST_WRITES.computeIfAbsent(row, same -> store.check(key, value, expected));
     }
 
     public static void await(ShardLanes lanes, PendingWrite write, Object row) {

@@ -1,7 +1,6 @@
 package io.throughline.mapstore.table.entries;
 
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.row.ColumnType;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
@@ -61,8 +60,6 @@ public final class EntriesTable implements Table {
             case ROW_ENDS -> layout.rowsExpire();
             case PLAIN -> layout.plain();
             case CHANGE_NOTES -> config.isWatched();
-            // Memory can be old after a promotion or a failover, and a counter would then repeat its numbers.
-            case OTHER_WRITERS -> config.isWatched() || config.name().equals(LocksMap.NAME);
         };
     }
 

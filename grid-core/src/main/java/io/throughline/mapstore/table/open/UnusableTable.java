@@ -36,7 +36,7 @@ record UnusableTable(GridMapConfig config, String reason) implements Table {
 
     @Override
     public boolean has(Trait trait) {
-        return UserTable.has(config, Objects.requireNonNull(config.userTable()).readOnly(), trait);
+        return UserTable.has(config, trait);
     }
 
     @Override

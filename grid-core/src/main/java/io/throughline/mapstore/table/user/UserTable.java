@@ -61,14 +61,13 @@ public final class UserTable implements Table {
 
     @Override
     public boolean has(Trait trait) {
-        return has(config, readOnly, trait);
+        return has(config, trait);
     }
 
-    public static boolean has(GridMapConfig config, boolean readOnly, Trait trait) {
+    public static boolean has(GridMapConfig config, Trait trait) {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> true;
             case ROW_ENDS, PLAIN -> false;
-            case OTHER_WRITERS -> !readOnly;
             case CHANGE_NOTES -> config.isWatched();
         };
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Combining implements Feature, MapFeature {
 
     /** In such tables, a write does more than to replace the value and the end of its row. */
-    private static final Set<Trait> EACH_WRITE_COUNTS = EnumSet.of(Trait.COMPUTED_ROWS, Trait.OTHER_WRITERS);
+    private static final Set<Trait> EACH_WRITE_COUNTS = EnumSet.of(Trait.COMPUTED_ROWS, Trait.CHANGE_NOTES);
 
     private final MemberCore core;
     private @Nullable Runs runs;

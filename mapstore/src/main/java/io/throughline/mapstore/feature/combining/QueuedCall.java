@@ -17,6 +17,7 @@ import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.exception.RetryableHazelcastException;
 import com.hazelcast.spi.impl.operationservice.Operation;
@@ -28,12 +29,13 @@ import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.ResumableStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
-import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.Refusals;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,7 @@ final class QueuedCall {
     private static final long OLD_AFTER_MILLIS = 60;
 
     private final MapOperation operation;
+    private final Run run;
     private RunRow row;
     private final Refusals refusals;
     private final long beforeCommit;
@@ -65,10 +68,12 @@ final class QueuedCall {
     /** What the processor has thrown, or why the value is refused. */
     private @Nullable Throwable fault;
 
+    private boolean calledOwnMap;
     private boolean succeeded;
     private boolean guarded;
 
-    QueuedCall(MapOperation operation, RunRow row, Refusals refusals, long beforeCommit) {
+    QueuedCall(MapOperation operation, Run run, RunRow row, Refusals refusals, long beforeCommit) {
+        this.run = run;
         this.operation = operation;
         this.row = row;
         this.refusals = refusals;
@@ -88,19 +93,29 @@ final class QueuedCall {
         return operation instanceof EntryOperation ? operation.createState().getEntryProcessor() : null;
     }
 
+    RunRow row() {
+        return row;
+    }
+
     MapOperation operation() {
         return operation;
     }
 
-    /** The run's commit will not cover this call, which then stores for itself in its turn. */
+    /** The run's commit will not cover this call, which then commits a row of its own in its turn. */
     void leaveRun() {
         row = row.unsentCopy();
+        source = null;
+    }
+
+    void noteNestedCall() {
+        calledOwnMap = true;
     }
 
     /** The input is unknown if the set that should have provided it was refused. */
     boolean canBeDecided() {
         QueuedCall before = row.lastWriter();
         return (row.isKnown() || operation instanceof SetOperation)
+                && !(row.restsOnMemory() && isAttempt(operation.createState())) // An attempt carries no condition.
                 && (before == null || isGet(operation) || mayOverwrite(before));
     }
 
@@ -138,7 +153,13 @@ final class QueuedCall {
     private void process(State state) {
         state.setOldValue(input);
         state.setEntryOperator(EntryOperator.operator(operation, state.getEntryProcessor()));
-        EntryOpSteps.PROCESS.runStep(state);
+        try {
+            EntryOpSteps.PROCESS.runStep(state);
+        } finally {
+            if (source == null && !isPastItsInput(state)) {
+                row.restOnMemory();
+            }
+        }
         processed = state.getOperator();
         EntryEventType change = processed.getEventType();
         if (change == EntryEventType.REMOVED) {
@@ -150,12 +171,22 @@ final class QueuedCall {
         }
     }
 
+    /** What a processor has done through its own map is stored. It runs again only if it also changes an entry that those calls have left alone. */
+    private boolean isPastItsInput(State state) {
+        if (!calledOwnMap) {
+            return false;
+        }
+        Record<?> record = records().getRecord(state.getKey());
+        return state.getOperator().getEventType() == null
+                || !Objects.equals(input, record == null ? null : record.getValue());
+    }
+
     private GridRecordStore records() {
         return (GridRecordStore) operation.getRecordStore();
     }
 
     private void write(@Nullable Object value, Expiry expiry) {
-        attempt = row.change(this, value, expiry, StoreArguments.of(operation.getMapContainer()), refusals);
+        attempt = row.change(this, value, expiry, refusals);
         output = row.value();
         writes = true;
     }
@@ -163,10 +194,22 @@ final class QueuedCall {
     /** Chooses how the call goes on, when the commit has ended and all calls before it are answered. */
     Step<?> firstStep(Step<?> ordinary, Route route) {
         boolean isProcessor = operation instanceof EntryOperation;
-        boolean inputIsStored = source == null || row.isWritten() || source.succeeded;
+        Throwable own = fault;
+        if (own != null && !isProcessor) {
+            return failing(() -> own);
+        }
+        if (row.isVoid()) {
+            return RoutedStep.step(state -> row.dropOutdatedCopy(records()), ordinary);
+        }
+        if (row.isUnsent()) {
+            return new ResumableStore(() -> run.commit(List.of(row)), () -> firstStep(ordinary, route));
+        }
         ThroughlineException failure = row.failure();
-        if (failure != null && (writes || (isProcessor && !inputIsStored))) {
+        if (failure != null && (writes || (isProcessor && source != null))) {
             return failing(() -> refusals.answer(failure));
+        }
+        if (failure != null) {
+            return ordinary; // The row has not confirmed the value in memory, and may hold a write of the run.
         }
         ThroughlineException rejection = row.rejectionOf(attempt);
         if (rejection != null) {
@@ -174,35 +217,19 @@ final class QueuedCall {
             writes = false;
             return failing(() -> refusals.answer(rejection));
         }
-        if (isProcessor && !inputIsStored) {
-            return failing(() -> refusals.answer(inputNotStored(Objects.requireNonNull(source).row)));
-        }
         boolean onlyReads = isProcessor ? !writes : isGet(operation);
         if (onlyReads && row.isWritten() && source != null && !source.succeeded) {
             // Memory lacks the input, so the next call could see an older value than this one.
             return failing(() -> new RetryableHazelcastException("the write before this read was turned away"));
         }
-        Throwable own = fault;
         if (own != null) {
             return failing(() -> own);
         }
         if (isProcessor) {
             return resuming(EntryOpSteps.DO_POST_OPERATE_OPS, route);
         }
-        if (onlyReads) {
-            // A load could show a newer row than the processors behind this get have run on.
-            return inputIsStored ? resuming(GetOpSteps.RESPONSE, route) : ordinary;
-        }
-        return row.isWritten() ? resuming(PutOpSteps.STORE, route) : ordinary;
-    }
-
-    static ThroughlineException inputNotStored(RunRow failed) {
-        return failed.operation()
-                .refused(
-                        ErrorCode.DATABASE_REFUSED,
-                        "its entry processor ran on the value of an earlier write, which has failed",
-                        "Run the processor again.",
-                        null);
+        // A load could show a newer row than the processors behind a get have run on.
+        return resuming(onlyReads ? GetOpSteps.RESPONSE : PutOpSteps.STORE, route);
     }
 
     private static Step<?> failing(Supplier<Throwable> error) {
@@ -215,16 +242,13 @@ final class QueuedCall {
         return row.isWritten() ? RoutedStep.step(state -> finish(first, state), null) : first;
     }
 
-    /**
-     * Nothing waits any more, so all steps run as one, and Hazelcast checks the member's state once. The only load step that a route can
-     * put here waits for a renewal of the row's end, which a row that has just been written does not need.
-     */
+    /** Nothing waits any more, so all steps run as one, and Hazelcast checks the member's state once. */
     private void finish(Step<?> first, State state) {
         for (IMapOpStep step = (IMapOpStep) first; step != null; step = (IMapOpStep) step.nextStep(state)) {
             IMapOpStep unwrapped = (IMapOpStep) RoutedStep.unwrap(step);
             if (unwrapped.isStoreStep()) {
                 state.setNewValue(output);
-            } else if (!unwrapped.isLoadStep()) {
+            } else {
                 step.runStep(state);
             }
         }

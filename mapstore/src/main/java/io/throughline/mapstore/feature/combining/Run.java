@@ -1,6 +1,7 @@
 package io.throughline.mapstore.feature.combining;
 
 import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
@@ -17,11 +18,14 @@ import io.throughline.mapstore.hazelcast.correction.record.CallTimeouts;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
 import io.throughline.mapstore.hazelcast.shared.ResumableStore;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.MemberCore;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Invariant.</b> All calls of a run have arrived before its commit, and none shows anything until after it. So they take effect at the
  * commit, in the order of the queue, and nobody can tell that a value was skipped. The database could tell, which {@code SkipGuard} rules
  * out. No call that the commit covers may load, because the row is already ahead of it.
+ *
+ * <p>If a key's calls begin with a processor, they rest on the value in memory. The key's write then carries that value's fingerprint, and
+ * a key without a write is loaded and compared. If the row differs, the key's calls begin again, and the first of them loads it.
  *
  * <p>No time passes between the calls, so an entry that the first of them finds alive expires for none of them.
  *
@@ -64,6 +71,7 @@ final class Run {
 
     private final MemberCore core;
     private final GridRecordStore records;
+    private final StoreArguments arguments;
     private final GridMapStore store;
 
     private final NestedCalls nestedCalls;
@@ -83,7 +91,8 @@ final class Run {
             long now) {
         this.core = core;
         this.records = records;
-        this.store = (GridMapStore) StoreArguments.of(records.getMapContainer()).store();
+        this.arguments = StoreArguments.of(records.getMapContainer());
+        this.store = (GridMapStore) arguments.store();
 
         this.nestedCalls = nestedCalls;
         this.awaitingTurn = awaitingTurn;
@@ -113,12 +122,15 @@ final class Run {
             return true;
         }
         Record<?> record = records.getRecordOrNull(key, false);
+        Data value = record == null ? null : (Data) record.getValue();
         if (rows.size() == MOST_KEYS
-                || (record == null && (!(operation instanceof SetOperation) || records.setsLoad()))
+                || (value == null
+                        ? !(operation instanceof SetOperation) || records.setsLoad()
+                        : !store.hasFingerprint(value.getType()))
                 || !InputCheck.accepts(key, records)) {
             return false;
         }
-        rows.put(key, new RunRow(store, key, record == null ? null : (Data) record.getValue()));
+        rows.put(key, new RunRow(arguments, key, value));
         return true;
     }
 
@@ -139,7 +151,7 @@ final class Run {
 
     private QueuedCall callOf(MapOperation admitted) {
         RunRow row = Objects.requireNonNull(rows.get(admitted.createState().getKey()));
-        return new QueuedCall(admitted, row, core.refusals(), now);
+        return new QueuedCall(admitted, this, row, core.refusals(), now);
     }
 
     /** Returns the first step of the head, which is the first of the admitted operations. */
@@ -159,9 +171,13 @@ final class Run {
                 if (answered) {
                     return null;
                 }
-                return committed
-                        ? head.firstStep(ordinary, route)
-                        : new ResumableStore(Run.this::commit, () -> head.firstStep(ordinary, route));
+                if (committed) {
+                    return head.firstStep(ordinary, route);
+                }
+                Step<?> commit = new ResumableStore(Run.this::commit, () -> head.firstStep(ordinary, route));
+                return rows.values().stream().anyMatch(RunRow::needsLoad)
+                        ? RoutedStep.waiting(Run.this::confirm, () -> commit)
+                        : commit;
             }
         };
     }
@@ -198,17 +214,19 @@ final class Run {
     private void endBefore(QueuedCall caller) {
         endedByNestedCall = true;
         nestedCalls.expectOf(caller.processor());
+        caller.noteNestedCall();
         if (decided.isEmpty() || answered) {
             return;
         }
         if (!committed) {
             caller.leaveRun();
+            confirm();
             commit();
         }
-        for (RunRow row : rows.values()) {
-            if (row.writes() > 0 && !row.isWritten()) {
-                throw core.refusals().answer(QueuedCall.inputNotStored(row));
-            }
+        if (rows.values().stream().anyMatch(row -> row.isVoid() || row.failure() != null)) {
+            caller.row().makeVoid();
+            throw new HazelcastException(
+                    "the writes before this entry processor were not stored, so it will run again");
         }
         answered = true;
         QueuedCall head = decided.get(0);
@@ -232,10 +250,28 @@ final class Run {
         }
     }
 
-    /** Returns when each row has an outcome. On the lane's thread, it may throw as a {@link ResumableStore} does. */
+    /** Compares the rows on which processors have decided without writing. If the load fails, each call meets that failure by itself. */
+    private void confirm() {
+        List<RunRow> read = rows.values().stream().filter(RunRow::needsLoad).toList();
+        try {
+            Map<Object, ReadRow> loaded =
+                    store.read(read.stream().map(RunRow::storeKey).toList());
+            read.forEach(row -> row.confirm(
+                    Objects.requireNonNull(loaded.get(row.storeKey())).fingerprint()));
+        } catch (RuntimeException failure) {
+            read.forEach(RunRow::makeVoid);
+        }
+    }
+
     private void commit() {
+        commit(rows.values());
+        committed = true;
+    }
+
+    /** Returns when each of the rows has an outcome. On the lane's thread, it may throw as a {@link ResumableStore} does. */
+    void commit(Collection<RunRow> some) {
         ShardLanes lanes = lanes();
-        List<RunRow> open = rows.values().stream().filter(RunRow::isUnsent).toList();
+        List<RunRow> open = some.stream().filter(RunRow::isUnsent).toList();
         for (int index = 0; index < open.size(); index++) {
             // Only the first takes the place of a single store. The others wait for room,
             // so that runs never fill the lane's queue.
@@ -245,11 +281,8 @@ final class Run {
         if (open.stream().anyMatch(RunRow::isUnsent)) {
             throw new BeginAgainException();
         }
-        committed = true;
-        int covered = rows.values().stream()
-                .filter(RunRow::isWritten)
-                .mapToInt(RunRow::writes)
-                .sum();
+        int covered =
+                some.stream().filter(RunRow::isWritten).mapToInt(RunRow::writes).sum();
         lanes.metrics().combined(Math.max(0, covered - 1));
     }
 }

@@ -9,6 +9,7 @@ import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.RowOperation;
@@ -16,20 +17,27 @@ import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.Refusals;
 import io.throughline.mapstore.store.TimedWrite;
+import io.throughline.mapstore.table.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a {@link Run}: its latest value and lifetime, and what became of the write of that value. If the row is neither written nor has a failure,
- * each of its calls stores for itself.
+ * One key of a {@link Run}: its latest value and lifetime, and what became of the write of that value. If the row is void, nothing of it
+ * was stored, and each of its calls begins again in its turn.
  */
 final class RunRow {
 
     private final GridMapStore store;
+    private final StoreArguments arguments;
     private final Data key;
-    private final boolean foundAlive;
+
+    /** What memory held before the run. */
+    private final @Nullable Data found;
+
+    /** The fingerprint of that value, once a processor has decided on it. */
+    private long expected = Fingerprint.ANY;
 
     /** The newest comes first. Either all writes of a row are attempts, or none is. */
     private final List<Attempt> attempts = new ArrayList<>();
@@ -42,17 +50,66 @@ final class RunRow {
     private boolean written;
     private @Nullable ThroughlineException failure;
     private boolean evicted;
+    private boolean isVoid;
+    private boolean outdated;
+    private boolean dropped;
 
     /** @param inMemory null if memory does not hold the key */
-    RunRow(GridMapStore store, Data key, @Nullable Data inMemory) {
-        this.store = store;
+    RunRow(StoreArguments arguments, Data key, @Nullable Data inMemory) {
+        this.store = (GridMapStore) arguments.store();
+        this.arguments = arguments;
         this.key = key;
-        this.foundAlive = inMemory != null;
+        this.found = inMemory;
         this.value = inMemory;
     }
 
     RunRow unsentCopy() {
-        return new RunRow(store, key, value);
+        return new RunRow(arguments, key, value);
+    }
+
+    /** Makes all calls of this key depend on the row's still holding what memory holds. */
+    void restOnMemory() {
+        if (expected == Fingerprint.ANY) {
+            expected = found == null ? Fingerprint.ABSENT : arguments.fingerprint(found);
+        }
+    }
+
+    boolean restsOnMemory() {
+        return expected != Fingerprint.ANY;
+    }
+
+    /** A write carries the condition along. Without one, only a load can check it. */
+    boolean needsLoad() {
+        return restsOnMemory() && writes == 0;
+    }
+
+    Object storeKey() {
+        return arguments.key(key);
+    }
+
+    void confirm(long fingerprint) {
+        outdated = fingerprint != expected;
+    }
+
+    void makeVoid() {
+        isVoid = true;
+    }
+
+    boolean isVoid() {
+        return isVoid || outdated;
+    }
+
+    /** Tells whether the row's calls may form a new run, because they failed only for a copy that has left memory since. */
+    boolean allowsNewRun() {
+        return dropped;
+    }
+
+    /** The first call to begin again does this, so that it loads the row. */
+    void dropOutdatedCopy(GridRecordStore records) {
+        if (outdated && !dropped) {
+            dropped = true;
+            records.dropOutdated(key);
+        }
     }
 
     boolean isKnown() {
@@ -93,10 +150,9 @@ final class RunRow {
      * @return the attempt, if the value came in an envelope
      */
     @Nullable
-    Attempt change(
-            QueuedCall writer, @Nullable Object given, Expiry expiry, StoreArguments arguments, Refusals refusals) {
+    Attempt change(QueuedCall writer, @Nullable Object given, Expiry expiry, Refusals refusals) {
         Object object = given == null ? null : arguments.value(given);
-        PendingWrite checked = store.check(arguments.key(key), new TimedWrite(object, forRow(expiry)));
+        PendingWrite checked = store.check(storeKey(), new TimedWrite(object, forRow(expiry)), expected);
         Attempt attempt = checked.row().attempt();
         if (attempt != null) {
             add(attempt, checked, refusals);
@@ -116,7 +172,7 @@ final class RunRow {
             return write == null ? own : write.row().expiry();
         }
         // The calls have replaced a live entry, even if its row reaches the old end before the commit.
-        return foundAlive ? own.unheard() : own;
+        return found == null ? own : own.unheard();
     }
 
     /** The row could not tell a second copy in the same write from the first. Its client asks the shard instead. */
@@ -173,7 +229,9 @@ final class RunRow {
         } catch (BeginAgainException needsSideLane) {
             beginAgain();
         } catch (ThroughlineException failed) {
-            failure = writes > 1 && concernsOnlyLastWrite(failed) ? null : failed;
+            outdated = failed.code() == ErrorCode.ROW_CHANGED;
+            isVoid = writes > 1 && concernsOnlyLastWrite(failed);
+            failure = isVoid() ? null : failed;
             if (failure instanceof UnknownOutcomeException) {
                 evict();
             }

@@ -46,7 +46,7 @@ final class Runs implements GridRecordStore.Shortcut {
     public Step<?> firstStep(State state, Step<?> ordinary, Route route) {
         MapOperation operation = state.getOperation();
         QueuedCall follower = followers.remove(operation);
-        if (follower != null) {
+        if (follower != null && !follower.row().allowsNewRun()) {
             follower.guardAnswer();
             return follower.firstStep(ordinary, route);
         }
@@ -61,12 +61,19 @@ final class Runs implements GridRecordStore.Shortcut {
         // The queue is copied, because a processor may add to it.
         List<MapOperation> queued = records.getOffloadedOperations().stream()
                 .limit(MOST_CALLS)
-                .takeWhile(next -> (takesWrite(next) || QueuedCall.isGet(next)) && run.admits(next))
+                .takeWhile(
+                        next -> (takesWrite(next) || QueuedCall.isGet(next)) && isUndecided(next) && run.admits(next))
                 .toList();
         if (queued.stream().skip(1).allMatch(QueuedCall::isGet)) {
             return ordinary;
         }
         return run.begin(queued, ordinary, route);
+    }
+
+    /** When one key of a run begins again, the calls of its other keys still wait for their turns. */
+    private boolean isUndecided(MapOperation operation) {
+        QueuedCall follower = followers.get(operation);
+        return follower == null || follower.row().allowsNewRun();
     }
 
     private boolean takesWrite(MapOperation operation) {

@@ -5,8 +5,8 @@
  *   <li>If a value is invalid or a processor throws, that call fails, and the next one sees the value before it.
  *   <li>If a processor calls its own map, the calls before it commit and take their turns first, while the partition thread waits. The
  *       processor's class then stays out of runs.
- *   <li>If PostgreSQL refuses the row, each call stores its own value. A processor does not run again, and is refused if its input could
- *       not be stored.
+ *   <li>If the row does not hold the value on which a processor has decided, the key's calls begin again, and may form a new run.
+ *   <li>If PostgreSQL refuses the row, each call begins again, and stores its own value.
  *   <li>If the row stays locked, or the shard takes no writes, all writes are refused.
  *   <li>If the partition migrates after the commit, Hazelcast repeats the sets at the new owner. The other writes are unknown, and their
  *       key is evicted. A stored attempt is not repeated, because the row may not know its id.

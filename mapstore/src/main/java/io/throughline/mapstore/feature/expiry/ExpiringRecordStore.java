@@ -56,10 +56,10 @@ class ExpiringRecordStore extends GridRecordStore {
         return new ExactExpiry(this, map);
     }
 
-    /** Joins a value with the time to live of its operation. */
+    /** Joins a value with the times of its operation. */
     @Override
-    protected TimedWrite forStore(Object value, long ttl) {
-        return new TimedWrite(value, expiry(Expiry.Change.WITH_VALUE, ttl, Record.UNSET));
+    protected TimedWrite forStore(Object value, long ttl, long maxIdle) {
+        return new TimedWrite(value, expiry(Expiry.Change.WITH_VALUE, ttl, maxIdle));
     }
 
     @Override

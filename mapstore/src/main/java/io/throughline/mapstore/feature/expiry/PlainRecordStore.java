@@ -75,8 +75,13 @@ final class PlainRecordStore extends ExpiringRecordStore {
     }
 
     @Override
+    protected @Nullable Runnable waitOf(State call) {
+        return RenewalWait.of(call);
+    }
+
+    @Override
     public boolean holdsBack(State call) {
-        return RenewalWait.of(call) != null;
+        return waitOf(call) != null;
     }
 
     @Override

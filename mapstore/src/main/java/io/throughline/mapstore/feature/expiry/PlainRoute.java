@@ -44,16 +44,7 @@ final class PlainRoute {
 
     static @Nullable Route around(@Nullable Route usual, State state) {
         Route own = of(state);
-        Route route = own == null ? usual : step -> own.inPlaceOf(usual == null ? step : usual.inPlaceOf(step));
-        Runnable wait = RenewalWait.of(state);
-        if (wait == null) {
-            return route;
-        }
-        Route waiting = once(step -> true, step -> RoutedStep.waiting(same -> wait.run(), () -> step));
-        return step -> {
-            IMapOpStep next = waiting.inPlaceOf(step);
-            return route == null || next != step ? next : route.inPlaceOf(step);
-        };
+        return own == null ? usual : step -> own.inPlaceOf(usual == null ? step : usual.inPlaceOf(step));
     }
 
     private static @Nullable Route of(State state) {
@@ -116,7 +107,7 @@ final class PlainRoute {
     private static IMapOpStep unlessDamaged(IMapOpStep load, IMapOpStep otherwise, State state) {
         AtomicBoolean damaged = new AtomicBoolean();
         return RoutedStep.waiting(
-                same -> {
+                () -> {
                     try {
                         load.runStep(state);
                     } catch (HazelcastException failure) {

@@ -50,7 +50,7 @@ final class RepublishOperation extends LocalOperation {
 
     @Override
     public Step<?> getStartingStep() {
-        return RoutedStep.waiting(state -> read(), () -> RoutedStep.step(state -> publish(), UtilSteps.FINAL_STEP));
+        return RoutedStep.waiting(this::read, () -> RoutedStep.step(state -> publish(), UtilSteps.FINAL_STEP));
     }
 
     private void read() {

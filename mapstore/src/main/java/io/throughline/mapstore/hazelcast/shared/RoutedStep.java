@@ -42,6 +42,11 @@ public record RoutedStep(IMapOpStep step, Route route) implements IMapOpStep {
      * @param next null ends the operation, so the action must have answered the caller
      */
     public static IMapOpStep step(Consumer<State> action, @Nullable Step<?> next) {
+        return choosing(action, () -> next);
+    }
+
+    /** As {@link #step}, but the next step is chosen after the action. Hazelcast answers for nothing that the choice throws. */
+    public static IMapOpStep choosing(Consumer<State> action, Supplier<? extends @Nullable Step<?>> next) {
         return new IMapOpStep() {
             @Override
             public void runStep(State state) {
@@ -50,13 +55,13 @@ public record RoutedStep(IMapOpStep step, Route route) implements IMapOpStep {
 
             @Override
             public @Nullable Step<?> nextStep(State state) {
-                return next;
+                return next.get();
             }
         };
     }
 
     /** Makes a step that may wait for a shard, on a thread of the stores' pool. */
-    public static IMapOpStep waiting(Consumer<State> action, Supplier<Step<?>> next) {
+    public static IMapOpStep waiting(Runnable action, Supplier<Step<?>> next) {
         return new IMapOpStep() {
             @Override
             public boolean isLoadStep() {
@@ -65,7 +70,7 @@ public record RoutedStep(IMapOpStep step, Route route) implements IMapOpStep {
 
             @Override
             public void runStep(State state) {
-                action.accept(state);
+                action.run();
             }
 
             @Override

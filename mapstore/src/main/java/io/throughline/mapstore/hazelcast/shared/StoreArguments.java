@@ -55,8 +55,13 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         boolean takesSerializedValues();
 
-        /** Tells whether the map has {@code value-format: text}. */
-        boolean storesText();
+        /** Tells whether a value in memory with this serialized type tells its row's {@link Fingerprint}. */
+        boolean hasFingerprint(int serializedType);
+
+        long fingerprintOf(Object value);
+
+        /** Tells whether the change feed evicts the entries whose rows change. */
+        boolean isWatched();
 
         /** Tells whether rows are read back after a put, because they may differ from its value. */
         boolean readsBack();
@@ -76,20 +81,14 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, Object value);
 
-        /** Begins to store values, and to remove the keys that have null. */
-        BulkStore beginStoreAll(Map<Object, @Nullable Object> entries);
-
-        /** Tells whether other programs write too, so that a write has to check in its row what it has read. */
-        boolean hasOtherWriters();
+        /** Begins to store values, and to remove the keys that have null, in the rows that meet their conditions. */
+        BulkStore beginStoreAll(Map<Object, @Nullable Object> entries, Conditions conditions);
 
         /** Waits until no other transaction is writing these rows, or refuses. */
         void awaitOpenWrites(Collection<Object> keys);
 
         /** Loads rows, and returns an entry for every key. */
         Map<Object, ReadRow> read(Collection<Object> keys);
-
-        /** As {@link #beginStoreAll} and {@link BulkStore#await}, for the rows that meet their conditions. */
-        Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions);
 
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
         Serialized open(Serialized value);
@@ -112,6 +111,12 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
     public Object key(Data key) {
         return store.takesSerializedKeys() ? Serialization.fromHazelcast(key) : service.toObject(key);
+    }
+
+    /** @param inMemory has a type for which the store {@linkplain Source#hasFingerprint has one} */
+    public long fingerprint(Data inMemory) {
+        return store.fingerprintOf(
+                store.takesSerializedValues() ? Serialization.fromHazelcast(inMemory) : service.toObject(inMemory));
     }
 
     /** @param value serialized already, or an object from an entry processor or an interceptor */

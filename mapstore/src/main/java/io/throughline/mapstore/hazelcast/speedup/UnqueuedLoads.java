@@ -76,7 +76,7 @@ final class UnqueuedLoads {
         StoreArguments arguments = StoreArguments.of(records.getMapContainer());
         if (records.getClass() != GridRecordStore.class
                 || !records.getOffloadedOperations().isEmpty()
-                || arguments.store().hasOtherWriters()
+                || arguments.store().isWatched()
                 || arguments.store().readsBack()
                 || records.getInMemoryFormat() != InMemoryFormat.BINARY) {
             return List.of();

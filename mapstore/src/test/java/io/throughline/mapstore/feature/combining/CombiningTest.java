@@ -207,7 +207,34 @@ class CombiningTest {
     }
 
     @Test
-    void a_trigger_that_was_just_created_sees_every_value_and_each_processor_runs_once() {
+    void a_run_begins_again_on_a_row_that_has_changed_and_still_shares_a_commit() {
+        kv.set(neighbour, "n", 1, TimeUnit.HOURS);
+        sql("UPDATE kv.entries SET value = 'y' WHERE key = '" + key + "'");
+        UUID listener = listen();
+        double before = grid.combinedWrites();
+
+        queued(() -> List.of(
+                append("a"), kv.putAsync(neighbour, "m"), append("b"), kv.getAsync(key), append("c"), append("d")));
+
+        assertThat(answers()).containsExactly("y", "n", "ya", "yab", "yab", "yabc");
+        assertThat(row(key)).isEqualTo("yabcd");
+        assertThat(row(neighbour)).isEqualTo("m");
+        assertThat(grid.combinedWrites() - before).isEqualTo(2);
+        await().untilAsserted(() -> assertThat(events).containsExactly("y>ya", "ya>yab", "yab>yabc", "yabc>yabcd"));
+        kv.removeEntryListener(listener);
+    }
+
+    @Test
+    void processors_that_write_nothing_answer_for_the_row() {
+        sql("UPDATE kv.entries SET value = 'y' WHERE key = '" + key + "'");
+
+        queued(() -> List.of(kv.submitToKey(key, Map.Entry::getValue), kv.submitToKey(key, Map.Entry::getValue)));
+
+        assertThat(answers()).containsExactly("y", "y");
+    }
+
+    @Test
+    void a_trigger_that_was_just_created_sees_every_value_once() {
         sql("""
         CREATE TABLE kv.seen (position serial, value text);
         CREATE FUNCTION kv.note() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
@@ -220,18 +247,16 @@ class CombiningTest {
         assertThat(answers).containsExactly("x", "xa", "b", "b", "bc");
         assertThat(grid.database().query(SHARD, "SELECT value FROM kv.seen ORDER BY position"))
                 .containsExactly("xa", "b", "bc", "bcd");
-        assertThat(PROCESSED).hasValue(3);
     }
 
     @Test
-    void a_new_constraint_refuses_an_overwritten_value_and_the_processor_that_has_read_it() {
+    void a_new_constraint_refuses_an_overwritten_value_and_no_processor_builds_on_it() {
         sql("ALTER TABLE kv.entries ADD CONSTRAINT good CHECK (value <> 'bad')");
         queued(() -> List.of(put("a"), put("bad"), kv.getAsync(key), append("!"), put("b"), append("c")));
         List<String> answers = answers();
         sql("ALTER TABLE kv.entries DROP CONSTRAINT good");
 
-        assertThat(answers)
-                .containsExactly("x", "[REFUSED DATABASE_REFUSED]", "a", "[REFUSED DATABASE_REFUSED]", "a", "b");
+        assertThat(answers).containsExactly("x", "[REFUSED DATABASE_REFUSED]", "a", "a", "a!", "b");
         assertThat(row(key)).isEqualTo("bc");
     }
 

@@ -302,7 +302,7 @@ class CombiningWithFeaturesTest {
     }
 
     @Test
-    void a_call_of_a_processor_to_its_map_is_refused_if_the_commit_before_it_is() {
+    void a_processor_that_calls_its_map_never_passes_on_a_value_that_was_refused() {
         IMap<String, String> kv = grid.kv();
         String key = Partitions.newKey(member);
         String neighbour = Partitions.neighbourOf(member, key);
@@ -316,13 +316,13 @@ class CombiningWithFeaturesTest {
                         kv.setAsync(key, "bad"),
                         kv.submitToKey(key, entry -> kv.put(neighbour, "saw " + entry.getValue()))));
 
-        assertThat(calls)
-                .allSatisfy(call -> assertThat(call)
-                        .failsWithin(PATIENCE)
-                        .withThrowableThat()
-                        .withMessageContaining("[REFUSED DATABASE_REFUSED]"));
+        assertThat(calls.get(0))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("[REFUSED DATABASE_REFUSED]");
+        assertThat(calls.get(1)).succeedsWithin(PATIENCE);
         grid.database().execute(SHARD, "ALTER TABLE kv.entries DROP CONSTRAINT good");
-        assertThat(kv.getAll(Set.of(key, neighbour))).isEqualTo(Map.of(key, "x"));
+        assertThat(kv.getAll(Set.of(key, neighbour))).isEqualTo(Map.of(key, "x", neighbour, "saw x"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PartitionWideEntryOpSteps;
@@ -8,6 +7,7 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.BulkStore;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,30 +31,47 @@ public record ChangesTogether(IMapOpStep hazelcasts) implements IMapOpStep {
 
     @Override
     public void runStep(State state) {
-        store(state, state.getToStore(), state.getToRemove(), Conditions.NONE);
+        store(state, state.getToStore(), state.getToRemove(), Conditions.NONE).run();
     }
 
-    /** Stores the changes of an operation, and gives each put the value that memory has to hold. */
-    static void store(State state, List<State> puts, List<State> removals, Conditions conditions) {
-        MapContainer map = state.getRecordStore().getMapContainer();
-        StoreArguments arguments = StoreArguments.of(map);
+    /**
+     * Returns what stores the changes of an operation, and gives each put the value that memory has to hold. It can be the store of a
+     * {@code ResumableStore}.
+     */
+    static Runnable store(State state, List<State> puts, List<State> removals, Conditions conditions) {
+        StoreArguments arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
+        return new Runnable() {
+            private @Nullable BulkStore writes;
+
+            @Override
+            public void run() {
+                if (writes == null) {
+                    writes = arguments.store().beginStoreAll(changes(arguments, puts, removals), conditions);
+                } else {
+                    writes.resume();
+                }
+                Map<Object, Object> rows = writes.await();
+                if (!rows.isEmpty()) {
+                    puts.forEach(change -> change.setNewValue(rows.get(arguments.key(change.getKey()))));
+                }
+            }
+        };
+    }
+
+    private static Map<Object, @Nullable Object> changes(
+            StoreArguments arguments, List<State> puts, List<State> removals) {
         Map<Object, @Nullable Object> changes = new LinkedHashMap<>();
         for (State change : puts) {
             Object value = arguments.value(change.getNewValue());
             change.setNewValue(Serialization.forHazelcast(value));
             changes.put(
                     arguments.key(change.getKey()),
-                    state.getRecordStore() instanceof GridRecordStore records
-                            ? records.forStore(value, change.getTtl())
+                    change.getRecordStore() instanceof GridRecordStore records
+                            ? records.forStore(value, change.getTtl(), change.getMaxIdle())
                             : value);
         }
-        for (State change : removals) {
-            changes.put(arguments.key(change.getKey()), null);
-        }
-        Map<Object, Object> rows = arguments.store().storeAllAndKeep(changes, conditions);
-        if (!rows.isEmpty()) {
-            puts.forEach(change -> change.setNewValue(rows.get(arguments.key(change.getKey()))));
-        }
+        removals.forEach(change -> changes.put(arguments.key(change.getKey()), null));
+        return changes;
     }
 
     @Override

@@ -58,7 +58,9 @@ final class Corrections {
         if (refusal != null) {
             return refusal;
         }
-        Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
+        Step<?> routed = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
+        Runnable wait = records.waitOf(state);
+        Step<?> first = wait == null ? routed : RoutedStep.waiting(wait, () -> routed);
         // An operation without steps of its own, such as evict, never reaches the store.
         if (hazelcasts == UtilSteps.DIRECT_RUN_STEP) {
             return first;
@@ -78,7 +80,7 @@ final class Corrections {
         }
         if (operation instanceof DeleteOperation || operation instanceof EvictOperation) {
             // Hazelcast tells the backups only if the owner had the entry.
-            Route copies = copying(state, end -> List.of(end.getKey()), EvictionCheck.of(operation));
+            Route copies = copying(state, end -> List.of(end.getKey()), EvictionCheck.of(state));
             if (operation instanceof EvictOperation) {
                 return copies;
             }

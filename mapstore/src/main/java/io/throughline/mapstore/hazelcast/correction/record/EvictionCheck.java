@@ -14,14 +14,15 @@ final class EvictionCheck {
 
     private EvictionCheck() {}
 
-    static Route of(MapOperation operation) {
+    static Route of(State state) {
+        MapOperation operation = state.getOperation();
         if (!(operation instanceof PlainOperations.Evict)
                 || operation.getNodeEngine().getClusterService().getMember(operation.getCallerUuid()) != null) {
             return step -> step;
         }
         AtomicBoolean checked = new AtomicBoolean();
         return step -> step == RemoveOpSteps.DELETE && !checked.getAndSet(true)
-                ? RoutedStep.waiting(EvictionCheck::check, () -> step)
+                ? RoutedStep.waiting(() -> check(state), () -> step)
                 : step;
     }
 

@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.correction.record;
 
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.BiTuple;
-import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.GetOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
@@ -10,8 +9,8 @@ import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.record.Record;
-import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
@@ -20,6 +19,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,16 +38,19 @@ final class FreshRows implements RoutedStep.Route {
         this.arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
     }
 
-    /** Returns a step that loads rows and drops the entries that differ from them, before the given step. */
-    IMapOpStep load(Collection<Data> keys, IMapOpStep next) {
-        return RoutedStep.waiting(
-                same -> {
-                    keys.forEach(key -> InputCheck.checkKey(key, state.getOperation()));
-                    rows = arguments
-                            .store()
-                            .read(keys.stream().map(arguments::key).toList());
-                },
-                () -> RoutedStep.step(same -> keys.forEach(this::dropIfOutdated), next));
+    static boolean isSingleLoad(IMapOpStep step) {
+        return SINGLE_LOADS.contains(step);
+    }
+
+    /** Returns a step that loads rows and drops the entries that differ from them. The next step is chosen after that. */
+    IMapOpStep load(Collection<Data> keys, Supplier<Step<?>> next) {
+        IMapOpStep drop = RoutedStep.choosing(same -> keys.forEach(this::dropIfOutdated), next);
+        return keys.isEmpty() ? drop : RoutedStep.waiting(() -> read(keys), () -> drop);
+    }
+
+    private void read(Collection<Data> keys) {
+        keys.forEach(key -> InputCheck.checkKey(key, state.getOperation()));
+        rows = arguments.store().read(keys.stream().map(arguments::key).toList());
     }
 
     /** @param key as the store takes it */
@@ -67,23 +70,22 @@ final class FreshRows implements RoutedStep.Route {
                         .getOldValueWithTtlTupleOrNull(Serialization.forHazelcast(value), state.getNow());
     }
 
+    boolean holds(Data key, Data value) {
+        BiTuple<Object, Long> row = loaded(key);
+        return row != null && value.equals(arguments.service().toData(row.element1));
+    }
+
     private void dropIfOutdated(Data key) {
         GridRecordStore store = GridRecordStore.of(state);
         Record<?> record = store.getRecord(key);
-        BiTuple<Object, Long> row = loaded(key);
-        MapServiceContext service = arguments.service();
-        if (!Objects.equals(
-                record == null ? null : service.toData(record.getValue()),
-                row == null ? null : service.toData(row.element1))) {
-            // Without the event, a query cache would keep the entry for ever.
-            store.evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.NOT_EXPIRED, false);
-            store.invalidateNearCaches(key);
+        if (record == null ? has(key) : !holds(key, arguments.service().toData(record.getValue()))) {
+            store.dropOutdated(key);
         }
     }
 
     @Override
     public IMapOpStep inPlaceOf(IMapOpStep step) {
-        if (SINGLE_LOADS.contains(step)) {
+        if (isSingleLoad(step)) {
             return RoutedStep.instead(step, same -> {
                 BiTuple<Object, Long> row = loaded(state.getKey());
                 state.setLoadedOldValueWithTtl(row);

@@ -270,8 +270,8 @@ public class GridRecordStore extends DefaultRecordStore {
         return usual;
     }
 
-    /** Returns what the map's store is given for a value that is written with this time to live. */
-    protected Object forStore(Object value, long ttl) {
+    /** Returns what the map's store is given for a value that is written with these times. */
+    protected Object forStore(Object value, long ttl, long maxIdle) {
         return value;
     }
 
@@ -284,7 +284,12 @@ public class GridRecordStore extends DefaultRecordStore {
         return Expiry.NONE;
     }
 
-    /** Tells whether {@link #route} would refuse this call or make it wait, so that no {@link Shortcut} may store for it. */
+    /** Returns what a call must wait for before its first step, away from the partition thread. */
+    protected @Nullable Runnable waitOf(State call) {
+        return null;
+    }
+
+    /** Tells whether this call has to wait or would be refused, so that no {@link Shortcut} may store for it. */
     public boolean holdsBack(State call) {
         return false;
     }
@@ -718,6 +723,12 @@ public class GridRecordStore extends DefaultRecordStore {
             invalidateNearCaches(key);
         }
         return value;
+    }
+
+    /** Drops a copy that differs from its row. Without the event, a query cache would keep the entry for ever. */
+    public void dropOutdated(Data key) {
+        evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.NOT_EXPIRED, false);
+        invalidateNearCaches(key);
     }
 
     /** Tells listeners that Throughline has dropped a copy, because its row has changed. */

@@ -46,7 +46,7 @@ public final class PrematureDelete {
         return hazelcasts -> {
             IMapOpStep step = usual == null ? hazelcasts : usual.inPlaceOf(hazelcasts);
             return step == RemoveIfSameOpSteps.LOAD
-                    ? RoutedStep.waiting(PrematureDelete::load, () -> step.nextStep(state))
+                    ? RoutedStep.waiting(() -> load(state), () -> step.nextStep(state))
                     : step;
         };
     }

@@ -93,9 +93,9 @@ public enum PutAllTogether implements IMapOpStep {
             stored.put(
                     arguments.key(key),
                     state.getRecordStore() instanceof GridRecordStore records
-                            ? records.forStore(object, Record.UNSET)
+                            ? records.forStore(object, Record.UNSET, Record.UNSET)
                             : object);
         });
-        return new Part(arguments, arguments.store().beginStoreAll(stored), kept);
+        return new Part(arguments, arguments.store().beginStoreAll(stored, StoreArguments.Conditions.NONE), kept);
     }
 }

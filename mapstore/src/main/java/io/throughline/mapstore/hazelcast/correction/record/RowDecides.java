@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.serialization.impl.SerializationConstants;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -21,10 +21,12 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
+import io.throughline.mapstore.hazelcast.shared.ResumableStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
@@ -34,15 +36,26 @@ import io.throughline.mapstore.table.Fingerprint;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The route of a write that depends on what it reads, in a map that other programs write too. It loads its rows, decides on them, and
- * stores on the condition that they are unchanged. The keys whose rows have changed meanwhile get another round. Nothing of their
- * earlier round was stored or published. {@link TransactionRows} does the same for transactions, which cannot decide again.
+ * The route of a write that depends on what it reads. Resilient clients and SQL write rows past the members, so memory may be old.
+ *
+ * <p><b>Invariant.</b> The call takes effect, and answers, as if it had read its row at one moment while it ran.
+ *
+ * <ol>
+ *   <li>A round decides on the value in memory, or loads its rows first.
+ *   <li>It stores on the condition that the rows still hold what it has decided on ({@link Fingerprint}).
+ *   <li>A round that has decided on memory and stores nothing loads the row before it answers, and compares.
+ *   <li>The keys whose rows differ get another round. Nothing of their earlier round was stored or published.
+ * </ol>
+ *
+ * <p>{@link TransactionRows} does the same for transactions, which cannot decide again. A {@code Run} does it for a hot key's calls.
  */
 final class RowDecides implements Route {
 
@@ -68,8 +81,14 @@ final class RowDecides implements Route {
     private List<Data> changed = List.of();
     private int rounds;
 
-    /** The fingerprint that the row must have in a round without a load. */
-    private long assumed = Fingerprint.ANY;
+    /** The value in memory that this round decides on, until the row has confirmed it. It is null in a round that loads. */
+    private @Nullable Data assumed;
+
+    /** What an entry processor has thrown for that value. */
+    private @Nullable RuntimeException thrown;
+
+    /** Whether a processor has written its own key through its map. That write is stored, so the processor must not run again. */
+    private boolean wroteOwnKey;
 
     private RowDecides(State state, Route usual) {
         this.state = state;
@@ -83,10 +102,7 @@ final class RowDecides implements Route {
     /** Must be called before the operation's first step, as {@link Backups#sending}. */
     static @Nullable Route around(@Nullable Route usual, State state) {
         boolean ofTransaction = TransactionRows.concern(state);
-        if (!(ofTransaction || dependsOnValue(state))
-                || !StoreArguments.of(state.getRecordStore().getMapContainer())
-                        .store()
-                        .hasOtherWriters()) {
+        if (!ofTransaction && !dependsOnValue(state)) {
             return usual;
         }
         Route others = usual == null ? step -> step : usual;
@@ -94,7 +110,9 @@ final class RowDecides implements Route {
             return new TransactionRows(state, others);
         }
         RowDecides route = new RowDecides(state, others);
-        route.explainFailures();
+        if (state.getKey() == null) {
+            route.explainFailures();
+        }
         return route;
     }
 
@@ -131,12 +149,20 @@ final class RowDecides implements Route {
     public IMapOpStep inPlaceOf(IMapOpStep hazelcasts) {
         if (first == null) {
             first = hazelcasts;
-            return firstRound(hazelcasts);
+            return RoutedStep.choosing(
+                    same -> assumed = promisingValue(), () -> assumed == null ? round(allKeys()) : hazelcasts);
         }
-        if (assumed != Fingerprint.ANY && hazelcasts == PutOpSteps.LOAD) {
+        if (assumed != null && FreshRows.isSingleLoad(hazelcasts)) {
             return round(allKeys()); // The entry has left memory.
         }
+        if (assumed != null && hazelcasts == UtilSteps.FINAL_STEP) {
+            return confirmation();
+        }
         IMapOpStep step = usual.inPlaceOf(hazelcasts);
+        if (hazelcasts == EntryOpSteps.PROCESS) {
+            return RoutedStep.choosing(
+                    same -> process(step), () -> thrown == null ? step.nextStep(state) : UtilSteps.FINAL_STEP);
+        }
         if (step == PutOpSteps.STORE || step == EntryOpSteps.STORE) {
             return storeOne(step, List.of(state), List.of());
         }
@@ -144,8 +170,7 @@ final class RowDecides implements Route {
             return storeOne(step, List.of(), List.of(state));
         }
         if (step == MultipleEntryOpSteps.STORE_OR_DELETE) {
-            return RoutedStep.waiting(
-                    same -> store(state.getToStore(), state.getToRemove()), () -> step.nextStep(state));
+            return RoutedStep.waiting(store(state.getToStore(), state.getToRemove()), () -> step.nextStep(state));
         }
         if (step == MultipleEntryOpSteps.ON_STORE_OR_DELETE) {
             return RoutedStep.step(same -> endRound(), changed.isEmpty() ? UtilSteps.FINAL_STEP : round(changed));
@@ -153,25 +178,59 @@ final class RowDecides implements Route {
         return rows.inPlaceOf(step);
     }
 
-    /** A replace that finds its expected text in memory needs no load, because the store compares that text with the row. */
-    private IMapOpStep firstRound(IMapOpStep hazelcasts) {
-        if (state.getOperation() instanceof ReplaceIfSameOperation
-                && arguments.store().storesText()) {
-            Record<?> record = GridRecordStore.of(state).getRecord(state.getKey());
-            if (record != null
-                    && isText(record.getValue())
-                    && arguments.service().toData(record.getValue()).equals(state.getExpect())) {
-                assumed = Fingerprint.of(arguments.value(record.getValue()));
-                return usual.inPlaceOf(hazelcasts);
-            }
+    /** Returns the value in memory if the call will probably store for it, which saves the load. */
+    private @Nullable Data promisingValue() {
+        // A putTransient may have left any type in memory. With in-memory-format OBJECT, a value need not give its
+        // row's bytes again.
+        if (state.getKey() == null
+                || !(inMemory() instanceof Data value)
+                || !arguments.store().hasFingerprint(value.getType())) {
+            return null;
         }
-        return round(allKeys());
+        MapOperation operation = state.getOperation();
+        if (operation instanceof EntryOperation) {
+            // Such a processor is slow or has other effects, so it should run again only after a real race.
+            return state.isEntryProcessorOffloadable() || state.getEntryProcessor() instanceof HazelcastInstanceAware
+                    ? null
+                    : value;
+        }
+        return operation instanceof ReplaceOperation || value.equals(state.getExpect()) ? value : null;
     }
 
-    /** A putTransient may have left any type in memory, and what is thrown outside a step never reaches the caller. */
-    private static boolean isText(Object value) {
-        return value instanceof String
-                || (value instanceof Data data && data.getType() == SerializationConstants.CONSTANT_TYPE_STRING);
+    /** A processor may throw because of the value that it sees, so the row must confirm an assumed value first. */
+    private void process(IMapOpStep step) {
+        Object before = inMemory();
+        try {
+            step.runStep(state);
+        } catch (RuntimeException failure) {
+            if (assumed == null || !Objects.equals(before, inMemory())) {
+                throw failure;
+            }
+            thrown = failure;
+        }
+        if (!Objects.equals(before, inMemory())) {
+            wroteOwnKey = true;
+            assumed = null;
+        }
+    }
+
+    private @Nullable Object inMemory() {
+        Record<?> record = GridRecordStore.of(state).getRecord(state.getKey());
+        return record == null ? null : record.getValue();
+    }
+
+    /** Ends a round that has stored nothing if the row holds the assumed value, and otherwise begins the next with that row. */
+    private IMapOpStep confirmation() {
+        Data seen = Objects.requireNonNull(assumed);
+        RuntimeException failure = thrown;
+        assumed = null;
+        thrown = null;
+        return rows.load(allKeys(), () -> {
+            if (!rows.holds(state.getKey(), seen)) {
+                return decision(allKeys());
+            }
+            return failure == null ? UtilSteps.FINAL_STEP : RoutedStep.step(same -> same.setThrowable(failure), null);
+        });
     }
 
     private List<Data> allKeys() {
@@ -188,46 +247,62 @@ final class RowDecides implements Route {
         return keys;
     }
 
-    /** An executeOnEntries goes on as an executeOnKeys, with those of its entries that still exist. */
     private IMapOpStep round(List<Data> keys) {
+        assumed = null;
+        return rows.load(keys, () -> decision(keys));
+    }
+
+    /** Begins Hazelcast's steps anew. An executeOnEntries goes on as an executeOnKeys, with those of its entries that still exist. */
+    private IMapOpStep decision(List<Data> keys) {
         rounds++;
-        assumed = Fingerprint.ANY;
         boolean ofEntries = state.getPredicate() != null || first == PartitionWideEntryOpSteps.PROCESS;
-        return rows.load(
-                keys,
-                RoutedStep.step(
-                        same -> {
-                            changed = List.of();
-                            state.setOldValue(null)
-                                    .setNewValue(givenValue)
-                                    .setTtl(givenTtl)
-                                    .setChangeExpiryOnUpdate(true);
-                            state.setRecordExistsInMemory(false);
-                            state.setLoadedOldValueWithTtl(null);
-                            state.setLoadedKeyAndOldValueWithTtlPairs(List.of());
-                            state.setKeys(
-                                    ofEntries ? keys.stream().filter(rows::has).toList() : keys);
-                        },
-                        state.getKey() == null ? MultipleEntryOpSteps.FIND_KEYS_TO_LOAD : first));
+        return RoutedStep.step(
+                same -> {
+                    changed = List.of();
+                    state.setOldValue(null)
+                            .setNewValue(givenValue)
+                            .setTtl(givenTtl)
+                            .setChangeExpiryOnUpdate(true);
+                    state.setStopExecution(false);
+                    state.setRecordExistsInMemory(false);
+                    state.setLoadedOldValueWithTtl(null);
+                    state.setLoadedKeyAndOldValueWithTtlPairs(List.of());
+                    state.setKeys(ofEntries ? keys.stream().filter(rows::has).toList() : keys);
+                },
+                state.getKey() == null ? MultipleEntryOpSteps.FIND_KEYS_TO_LOAD : first);
     }
 
+    /** Runs on the write lane's own thread, as a put's store does, unless the application's code has to convert the key or value. */
     private IMapOpStep storeOne(IMapOpStep hazelcasts, List<State> puts, List<State> removals) {
-        return RoutedStep.waiting(
-                same -> store(puts, removals), () -> changed.isEmpty() ? hazelcasts.nextStep(state) : round(changed));
+        Runnable store = store(puts, removals);
+        Supplier<Step<?>> next = () -> changed.isEmpty() ? hazelcasts.nextStep(state) : round(changed);
+        return InputCheck.hasOwnTypes(state.getKey(), state.getNewValue(), state)
+                ? new ResumableStore(store, next)
+                : RoutedStep.waiting(store, next);
     }
 
-    private void store(List<State> puts, List<State> removals) {
+    /** Returns the store of this round, which notes the keys whose rows have changed. */
+    private Runnable store(List<State> puts, List<State> removals) {
+        Data value = assumed;
+        assumed = null;
         Set<Object> keys = new HashSet<>();
         boolean last = rounds == MOST_ROUNDS || System.nanoTime() - begun > LONGEST_NANOS;
-        ChangesTogether.store(
+        Runnable changes = ChangesTogether.store(
                 state,
                 puts,
                 removals,
-                new Conditions(assumed == Fingerprint.ANY ? rows::fingerprint : key -> assumed, last ? null : keys));
-        changed = Stream.concat(puts.stream(), removals.stream())
-                .map(State::getKey)
-                .filter(key -> keys.contains(arguments.key(key)))
-                .toList();
+                wroteOwnKey
+                        ? Conditions.NONE
+                        : new Conditions(
+                                value == null ? rows::fingerprint : key -> arguments.fingerprint(value),
+                                last ? null : keys));
+        return () -> {
+            changes.run();
+            changed = Stream.concat(puts.stream(), removals.stream())
+                    .map(State::getKey)
+                    .filter(key -> !keys.isEmpty() && keys.contains(arguments.key(key)))
+                    .toList();
+        };
     }
 
     /** Brings the changes that were stored into memory. The backups get them at once, because the next round may fail. */

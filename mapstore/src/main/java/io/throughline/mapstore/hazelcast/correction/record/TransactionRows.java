@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The route of a transaction's getForUpdate and commit, in a map that other programs write too. They do not see Hazelcast's lock, so
+ * The route of a transaction's getForUpdate and commit. Resilient clients and SQL do not see Hazelcast's lock, and the lock can be lost, so
  * the commit stores only if the row is as it was read. The row's {@link Fingerprint} travels in place of the entry's version, which
  * Hazelcast carries from the lock to the commit, also across a migration and into XA's recovery.
  */
@@ -117,7 +117,7 @@ public final class TransactionRows implements Route {
         StoreArguments arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
         return rows.load(
                 List.of(state.getKey()),
-                RoutedStep.step(same -> state.setVersion(rows.fingerprint(arguments.key(state.getKey()))), step));
+                () -> RoutedStep.step(same -> state.setVersion(rows.fingerprint(arguments.key(state.getKey()))), step));
     }
 
     /** Hazelcast ends a removal early if it finds no entry, but another program may just have taken that entry. */
@@ -132,7 +132,7 @@ public final class TransactionRows implements Route {
         }
         askedRow = true;
         return RoutedStep.waiting(
-                same -> ChangesTogether.store(
+                ChangesTogether.store(
                         state,
                         puts ? List.of(state) : List.of(),
                         puts ? List.of() : List.of(state),

@@ -21,7 +21,6 @@ import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.RowComparator;
-import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -99,22 +98,23 @@ public final class TransactionMap extends TransactionalMapProxy {
         return same;
     }
 
+    /** Each conditional write reads its key for update, which makes the commit depend on the row ({@code TransactionRows}). */
     @Override
     public Object replace(Object key, Object value) {
-        readRow(key);
+        getForUpdate(key);
         return super.replace(key, value);
     }
 
     @Override
     public Object putIfAbsent(Object key, Object value) {
-        readRow(key);
+        getForUpdate(key);
         return super.putIfAbsent(key, value);
     }
 
     @Override
     public boolean remove(Object key, Object expected) {
         if (types().columns().isEmpty()) {
-            readRow(key);
+            getForUpdate(key);
             return super.remove(key, expected);
         }
         boolean same = holds(key, Objects.requireNonNull(expected, "value can't be null"));
@@ -126,13 +126,6 @@ public final class TransactionMap extends TransactionalMapProxy {
 
     private boolean holds(Object key, Object expected) {
         return new RowComparator(mapServiceContext.getMapContainer(name)).isEqual(expected, getForUpdate(key), ss);
-    }
-
-    /** Makes the commit depend on the row, if other programs write it too ({@code TransactionRows}). */
-    private void readRow(Object key) {
-        if (StoreArguments.of(mapServiceContext.getMapContainer(name)).store().hasOtherWriters()) {
-            getForUpdate(key);
-        }
     }
 
     /** Hazelcast's own size asks the partitions. The keys come from a query, and take the transaction's writes into account. */

@@ -20,6 +20,7 @@ import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.mapstore.XaResources;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -78,9 +79,11 @@ class RowDecidesTest {
     private static final String MAPS = Shop.map("rows", "whole-map-calls: stored")
             + Shop.map("records", "value-format: columns", "whole-map-calls: memory") + """
               kept: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}
-              expiring: {value-format: binary, outside-writes: seen-at-once, entry-ttl: row}
-              texts: {value-format: text, outside-writes: seen-at-once, entry-ttl: row}
-              "shared*": {schema: shared, value-format: json, outside-writes: seen-at-once}
+              expiring: {value-format: binary, entry-ttl: row}
+              texts: {value-format: text, entry-ttl: row}
+              "shared*": {schema: shared, value-format: json}
+              plain: {value-format: text, semantics: plain}
+              objects: {value-format: any}
             partitions: 4
             write: {timeout: 90s, queue-limit: 8, batch-limit: 8}
             """;
@@ -90,7 +93,10 @@ class RowDecidesTest {
         RECORDS,
         KEPT,
         EXPIRING,
-        SHARED;
+        SHARED,
+        PLAIN,
+        /** The map of a new grid. */
+        KV;
 
         String map() {
             return name().toLowerCase(Locale.ROOT);
@@ -104,7 +110,7 @@ class RowDecidesTest {
                             .setString("id", key)
                             .setNullableInt32("n", n)
                             .build();
-                case KEPT -> "" + n;
+                case KEPT, PLAIN, KV -> "" + n;
                 case EXPIRING -> ("" + n).getBytes(StandardCharsets.UTF_8);
                 case SHARED -> Shop.json("" + n);
             };
@@ -118,7 +124,7 @@ class RowDecidesTest {
         String sql(String text) {
             return switch (this) {
                 case ROWS, RECORDS -> text.formatted("shop." + map(), "id", "n", "n", "");
-                case KEPT -> text.formatted("kept.entries", "key", "value::int", "value", "");
+                case KEPT, PLAIN, KV -> text.formatted(map() + ".entries", "key", "value::int", "value", "");
                 case EXPIRING ->
                     text.formatted("expiring.entries", "key", "encode(value, 'escape')::int", "value", "::text::bytea");
                 case SHARED -> text.formatted("shared.entries", "key", "value::text::int", "value", "::text::json");
@@ -202,6 +208,56 @@ class RowDecidesTest {
         assertThat(map.remove(key, kind.value(key, 2))).isTrue();
         assertThat(row(kind, key)).isEmpty();
         assertThat(map.get(key)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_call_that_stores_nothing_answers_for_the_row(Kind kind) {
+        IMap<String, Object> map = withZeros(kind);
+        shop.execute(add(kind, 1));
+        assertThat(map.<Integer>executeOnKey(key, entry -> number(entry.getValue())))
+                .isEqualTo(1);
+
+        shop.execute(add(kind, 1));
+        assertThat(number(map.putIfAbsent(key, kind.value(key, 9)))).isEqualTo(2);
+
+        shop.execute(add(kind, 1));
+        assertThat(map.<Integer>executeOnKey(key, entry -> 6 / (number(entry.getValue()) - 2)))
+                .isEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv", "expiring", "shared", "plain", "objects"})
+    void a_write_of_an_entry_in_memory_needs_no_load_and_its_processor_runs_once(String name) {
+        Kind kind = name.equals("objects") ? Kind.SHARED : Kind.valueOf(name.toUpperCase(Locale.ROOT));
+        IMap<String, Object> map = client.getMap(name);
+        map.set(key, kind.value(key, 0));
+        List<String> runs = new CopyOnWriteArrayList<>();
+        meanwhile = runs::add;
+        double before = loadedKeys();
+
+        assertThat(map.replace(key, kind.value(key, 0), kind.value(key, 1))).isTrue();
+        assertThat(number(map.replace(key, kind.value(key, 2)))).isEqualTo(1);
+        assertThat(map.executeOnKey(key, new AddOne(kind))).isEqualTo(3);
+        assertThat(map.remove(key, kind.value(key, 3))).isTrue();
+
+        assertThat(loadedKeys()).isEqualTo(before);
+        assertThat(runs).hasSize(1);
+    }
+
+    @Test
+    void a_processor_that_writes_its_own_key_through_its_map_runs_once() {
+        IMap<String, Object> map = withZeros(Kind.KV);
+        IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
+        meanwhile = own -> inside.set(own, Kind.KV.plusOne(own, inside.get(own)));
+
+        map.executeOnKey(key, entry -> {
+            meanwhile.accept(entry.getKey());
+            return null;
+        });
+        assertThat(map.executeOnKey(key, new AddOne(Kind.KV))).isEqualTo(2);
+
+        assertThat(row(Kind.KV, key)).containsExactly("2");
     }
 
     @ParameterizedTest
@@ -422,7 +478,7 @@ class RowDecidesTest {
     @Test
     @Tag("soak")
     void three_writers_add_to_one_counter_a_thousand_times_each() throws Exception {
-        Kind kind = Kind.ROWS;
+        Kind kind = Kind.KV;
         IMap<String, Object> map = withZeros(kind);
         try (Connection session = grid.database().connect(Shop.SHARD);
                 Statement sql = session.createStatement()) {
@@ -466,6 +522,12 @@ class RowDecidesTest {
             other.commit();
             return answer.get();
         }
+    }
+
+    private double loadedKeys() {
+        return grid.meters().get("throughline.load.keys").summaries().stream()
+                .mapToDouble(DistributionSummary::totalAmount)
+                .sum();
     }
 
     private double retries() {
