@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any, Iterator
 from uuid import uuid4
 
+import psycopg
 import pytest
 import throughline
 from hazelcast import HazelcastClient
@@ -88,6 +89,51 @@ def test_a_refusal_after_the_partition_has_moved_is_asked_of_the_shard(
     for moved in (replace(route, member=uuid4()), replace(route, member=None)):
         assert put(fallbacks, moved, refusal(code)) is ServedBy.SHARD
     shards.assert_written_directly("kv", key, "v")
+
+
+def started_put(fallbacks: Fallbacks, route: Route) -> ResilientPut:
+    """Its member has not answered, and its fallback is the test's to play."""
+    member = Member()
+    write = DirectWrite(Kind.PUT, route.operation, fallbacks.settings.maps["kv"], "v", None, 1000)
+    return ResilientPut(route, write, member, member, fallbacks.timeouts, WriteQueues(fallbacks.placement, write.map, member))
+
+
+def test_a_late_duplicate_ends_a_fallback_that_has_not_reached_the_shard(fallbacks: Fallbacks, key: str):
+    late = started_put(fallbacks, route_of(fallbacks, Verb.PUT, key))
+
+    late.failed_late(refusal("DATABASE_REFUSED"))
+
+    assert str(late.result.exception(0)) == "[REFUSED DATABASE_REFUSED] put of key 'a': no."
+    assert late.sending.is_called_off
+
+
+@pytest.mark.parametrize(
+    ("code", "sent", "expected"),
+    [
+        ("NOT_REPLICATED", False, "[REFUSED NOT_REPLICATED] put of key 'a': no."),
+        ("DATABASE_REFUSED", True, "[UNKNOWN DATABASE_REFUSED] put of key 'a': no. Another try"),
+        ("NOT_REPLICATED", True, "[UNKNOWN WRITE_TIMEOUT]"),
+    ],
+)
+def test_a_fallback_that_times_out_keeps_the_refusal(fallbacks: Fallbacks, key: str, code: str, sent: bool, expected: str):
+    route = route_of(fallbacks, Verb.PUT, key)
+    late = started_put(fallbacks, route)
+    if sent:
+        late.sending.begin()
+
+    late.failed_late(refusal(code))
+    late.not_written(route.shard.patience(route.operation).timed_out(may_be_stored=True))
+
+    assert str(late.result.exception(0)).startswith(expected)
+
+
+def test_a_duplicate_stays_the_reason_if_the_shard_fails_before_the_next_try(fallbacks: Fallbacks, key: str):
+    route = route_of(fallbacks, Verb.PUT, key)
+    patience = route.shard.patience(route.operation)
+    patience.duplicate = psycopg.errors.UniqueViolation("duplicate key")
+
+    assert "[REFUSED DATABASE_REFUSED]" in str(patience.timed_out(may_be_stored=False))
+    assert "23505" in str(patience.timed_out(may_be_stored=False))
 
 
 def test_a_refusal_of_the_value_holds_wherever_the_partition_is(fallbacks: Fallbacks, key: str, shards: Shards):

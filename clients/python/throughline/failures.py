@@ -96,7 +96,7 @@ class Patience:
         others_wait: behind it, so that it must not wait for a locked row.
         set_aside: its batch has failed, so it may be the write that is slow.
         met_lock_without_holder: it has met a lock whose holder was not to be found.
-        met_duplicate: it has met a unique violation.
+        duplicate: the unique violation that it has met.
         refusal: PostgreSQL's error for its row. All that is left to do then is to seal out its earlier copies.
         handed_over: what was sent so far, while a write changes lanes.
     """
@@ -111,7 +111,7 @@ class Patience:
         self.others_wait = False
         self.set_aside = False
         self.met_lock_without_holder = False
-        self.met_duplicate = False
+        self.duplicate: Optional[psycopg.Error] = None
         self.refusal: Optional[psycopg.Error] = None
         self.handed_over: Optional[Copies] = None
 
@@ -153,6 +153,9 @@ class Patience:
         self.note(psycopg.errors.ReadOnlySqlTransaction(what))
 
     def timed_out(self, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+        if of_row := self.refusal or self.duplicate:
+            # The shard has failed only after it refused the row, so that refusal remains the reason.
+            return self.refused_by_database(of_row, may_be_stored)
         if self._last and (is_not_served(self._last) or is_wait_for_switch(self._last)):
             return self._failed(
                 may_be_stored,

@@ -7,7 +7,7 @@ from enum import Enum, auto
 from hazelcast.errors import HazelcastSerializationError
 
 from throughline.attempt import TYPE_ID
-from throughline.errors import RefusedError
+from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
 
 _CODED = re.compile(r"\[(REFUSED|UNKNOWN) ([A-Z_]+)\] ([^\n]*)")
 
@@ -29,6 +29,9 @@ _REFUSALS = frozenset(
     }
 )
 _REFUSALS_BY_ONE_MEMBER = frozenset({"DATABASE_REFUSED", "OVERLOADED", "SHARD_UNAVAILABLE", "NOT_REPLICATED", "MAP_OUT_OF_SERVICE"})
+
+_OUT_OF_REACH = frozenset({"SHARD_UNAVAILABLE", "WRITE_TIMEOUT", "OVERLOADED"})
+_STILL_OPEN = " Another try of this write got no answer, so it may be stored, now or later."
 
 
 class Kind(Enum):
@@ -83,6 +86,23 @@ class MemberAnswer:
     @property
     def is_denial(self) -> bool:
         return self.kind is Kind.REFUSED and self.code == "ACCESS_DENIED"
+
+    @property
+    def is_lasting(self) -> bool:
+        """Whether it refuses the write itself, so that neither waiting nor another way to the shard would help."""
+        return self.kind is Kind.REFUSED or (self.kind is Kind.REFUSED_BY_THIS_MEMBER and self.code == "DATABASE_REFUSED")
+
+    def kept_through(self, direct: BaseException) -> BaseException:
+        """Returns the failure of the direct write that came after this answer.
+
+        If that only says that the shard was out of reach, a lasting refusal takes its place, with the direct write's outcome.
+        """
+        if not (self.is_lasting and isinstance(direct, ThroughlineError) and direct.code in _OUT_OF_REACH):
+            return direct
+        unknown = UnknownOutcomeError(self.code, self.story.replace(" Nothing was stored.", "") + _STILL_OPEN)
+        kept = self.refusal() if isinstance(direct, RefusedError) else unknown
+        kept.__cause__ = direct
+        return kept
 
     def refusal(self) -> RefusedError:
         return RefusedError(self.code, self.story)

@@ -144,6 +144,7 @@ class ResilientPut(Running[ServedBy]):
 
     Both are the same operation, by its id, so the row takes it once, whichever comes first. The cache decides until the
     fallback begins, and again if it answers before anything of the fallback was sent; from there on the shard decides.
+    If the shard is out of reach, the caller gets the member's refusal and not the outage.
     """
 
     awaits_eviction = False
@@ -160,6 +161,7 @@ class ResilientPut(Running[ServedBy]):
         self._breaker = route.breaker(Work.WRITE)
         self._attempt: Optional[SentAttempt] = None
         self._attempt_refused = False
+        self._member_said: Optional[MemberAnswer] = None
         self._queues = queues
         self._member_was_slow = False
 
@@ -189,6 +191,7 @@ class ResilientPut(Running[ServedBy]):
         self.guarded(lambda: self._failed(MemberAnswer.of(error)))
 
     def _failed(self, answer: MemberAnswer) -> None:
+        self._member_said = answer
         if self._refused(answer):
             self._breaker.succeeded()
             self.fail(answer.refusal())
@@ -225,9 +228,9 @@ class ResilientPut(Running[ServedBy]):
             self.succeed(ServedBy.CACHE)
 
     def failed_late(self, error: Exception) -> None:
-        answer = MemberAnswer.of(error)
+        answer = self._member_said = MemberAnswer.of(error)
         self._attempt_refused = self._refused(answer)
-        if answer.is_denial and self.sending.call_off():
+        if self._attempt_refused and answer.is_lasting and self.sending.call_off():
             self.fail(answer.refusal())
 
     def _fall_back(self, attempt: Optional[SentAttempt], member_was_slow: bool = False) -> None:
@@ -256,14 +259,11 @@ class ResilientPut(Running[ServedBy]):
         self.succeed(ServedBy.SHARD)
 
     def not_written(self, error: BaseException) -> None:
-        # Where the shard was never reached and the member has refused as well, nothing is in doubt.
-        if self._attempt_refused and self.sending.call_off():
-            self.fail(
-                self.route.operation.refused(
-                    "SHARD_UNAVAILABLE",
-                    "neither a member nor this client reached the shard",
-                    "Try again when the shard has a primary and a quorum.",
-                )
-            )
-            return
-        self.fail(error)
+        answer = self._member_said
+        if answer is None:
+            self.fail(error)
+        elif self._attempt_refused and self.sending.call_off():
+            # Where the shard was never reached and the member has refused as well, nothing is in doubt.
+            self.fail(answer.refusal())
+        else:
+            self.fail(answer.kept_through(error))

@@ -448,9 +448,9 @@ class DirectShard:
             if kind is FailureKind.ROW:
                 if self.rights and (denial := self.rights.of_statement(write.map, write.operation.verb, failure)):
                     raise patience.denied(denial, seal) from failure
-                if write.map.shape and isinstance(failure, psycopg.errors.UniqueViolation) and not patience.met_duplicate:
+                if write.map.shape and isinstance(failure, psycopg.errors.UniqueViolation) and not patience.duplicate:
                     # MERGE fails so if another session inserts the same key at that moment. The next try finds that row.
-                    patience.met_duplicate = True
+                    patience.duplicate = failure
                     return None
                 if seal and patience.refusal is None:
                     # The error has undone the seal too. A seal by itself makes the outcome certain.

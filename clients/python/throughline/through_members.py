@@ -85,6 +85,7 @@ class _MemberCall(Running[R]):
     def __init__(self, route: Route, timeouts: Timeouts):
         super().__init__(route)
         self._timeouts = timeouts
+        self._member_said: MemberAnswer | None = None
 
     def start(self, ask: Callable[[], CacheFuture[Any]]) -> Future[R]:
         self._begin()
@@ -95,7 +96,7 @@ class _MemberCall(Running[R]):
         self.succeed(answer)
 
     def failed(self, error: Exception) -> None:
-        answer = MemberAnswer.of(error)
+        answer = self._member_said = MemberAnswer.of(error)
         if answer.kind is Kind.REFUSED:
             self.fail(answer.refusal())
         elif answer.kind is Kind.ALTERED:
@@ -154,6 +155,9 @@ class _MemberWrite(_MemberCall[R]):
             applied = self.route.shard.write(self._write, self._attempt, self.sending, patience).applied
         except RefusedError:
             applied = False
+        except UnknownOutcomeError as unknown:
+            self.fail(self._member_said.kept_through(unknown) if self._member_said else unknown)
+            return
         finally:
             self._invalidations.of(self.route.operation.key)
         if not applied:

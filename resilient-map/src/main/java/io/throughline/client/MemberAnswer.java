@@ -3,16 +3,25 @@ package io.throughline.client;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.internal.CodedMessage;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a member's error says about an operation. Members put their code into the message, as their exceptions' classes
  * aren't a client's.
  */
 record MemberAnswer(Kind kind, ErrorCode code, String story) {
+
+    private static final Set<ErrorCode> OUT_OF_REACH =
+            Set.of(ErrorCode.SHARD_UNAVAILABLE, ErrorCode.WRITE_TIMEOUT, ErrorCode.OVERLOADED);
+
+    private static final String STILL_OPEN =
+            " Another try of this write got no answer, so it may be stored, now or later.";
 
     /** What there is to do. */
     enum Kind {
@@ -93,6 +102,33 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
 
     boolean isDenial() {
         return kind == Kind.REFUSED && code == ErrorCode.ACCESS_DENIED;
+    }
+
+    /** Whether it refuses the write itself, so that neither waiting nor another way to the shard would help. */
+    boolean isLasting() {
+        return kind == Kind.REFUSED || (kind == Kind.REFUSED_BY_THIS_MEMBER && code == ErrorCode.DATABASE_REFUSED);
+    }
+
+    /**
+     * Returns the failure of the direct write that came after this answer. If that only says that the shard was out of reach, a lasting
+     * refusal takes its place, with the direct write's outcome.
+     */
+    Throwable keptThrough(Throwable direct) {
+        if (!(direct instanceof ThroughlineException failure) || !OUT_OF_REACH.contains(failure.code())) {
+            return direct;
+        }
+        if (failure instanceof RefusedException) {
+            return isLasting() ? refusal(direct) : direct;
+        }
+        if (isLasting()) {
+            return new UnknownOutcomeException(code, story.replace(" Nothing was stored.", "") + STILL_OPEN, direct);
+        }
+        return isOfSomeKeys() ? new UnknownOutcomeException(code, story, direct) : direct;
+    }
+
+    /** Whether the member has refused some keys of a call and stored others. The story lists them, and quotes the refusal. */
+    boolean isOfSomeKeys() {
+        return code == ErrorCode.CALL_INCOMPLETE;
     }
 
     RefusedException refusal(Throwable cause) {

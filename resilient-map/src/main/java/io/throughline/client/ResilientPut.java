@@ -7,7 +7,7 @@ import io.throughline.client.MemberBreakers.Work;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.Sending;
 import io.throughline.client.direct.SentAttempt;
-import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * id, so the row takes it once, whichever comes first.
  *
  * <p>The cache decides until the fallback begins, and again if it answers before anything of the fallback was sent; from
- * there on the shard decides.
+ * there on the shard decides. If the shard is out of reach, the caller gets the member's refusal and not the outage.
  *
  * <p><b>The puts of one {@link Turn} keep their order.</b> Their attempts are sent in order and have the same deadline. So once the row has
  * rejected one as late, it rejects the following ones, and the first fallback seals all of them out. The fallbacks then write the rest in
@@ -65,7 +65,15 @@ final class ResilientPut {
 
     private volatile Sending sending;
 
-    private volatile boolean attemptRefused;
+    /** The member's refusal, if it is certain that no member has stored the attempt. */
+    private volatile @Nullable RefusedException attemptRefusal;
+
+    /** The member's error, if all that it says is true of this put. */
+    private volatile @Nullable MemberAnswer memberSaid;
+
+    /** Set by the end of the fallback, or by a new start in its place. Only the first of them may complete the result. */
+    private final AtomicBoolean fallbackIsOver = new AtomicBoolean();
+
     private volatile CompletableFuture<Void> evicted = DONE;
 
     ResilientPut(
@@ -114,7 +122,9 @@ final class ResilientPut {
             try {
                 enqueue.run();
             } catch (RuntimeException notQueued) {
-                result.completeExceptionally(notQueued);
+                if (fallbackIsOver.compareAndSet(false, true)) {
+                    result.completeExceptionally(notQueued);
+                }
             }
             placed.complete(null);
         });
@@ -208,8 +218,13 @@ final class ResilientPut {
             MemberAnswer said = MemberAnswer.of(failure);
             boolean nothingIsStored = (said.kind() == Kind.REFUSED || said.kind() == Kind.REFUSED_BY_THIS_MEMBER)
                     && first.fallbacks.breakers().stillOwns(permit, first.operation.key());
+            if (said.isOfSomeKeys()) {
+                puts.forEach(put -> put.memberSaid = said);
+            }
             if (!settled.compareAndSet(false, true)) {
-                puts.forEach(put -> put.attemptRefused = nothingIsStored);
+                if (nothingIsStored) {
+                    puts.forEach(put -> put.refusedLateWithOthers(said, failure));
+                }
             } else if (nothingIsStored) {
                 permit.answered();
                 puts.forEach(ResilientPut::start); // The refusal may be meant for one key only.
@@ -218,6 +233,24 @@ final class ResilientPut {
                         (put, attempt) -> put.failedWithOthers(put.equals(first) ? permit : null, attempt, said));
             }
         });
+    }
+
+    /** The refusal may be meant for one key only, so each put that has not reached the shard yet asks the member again, alone. */
+    private void refusedLateWithOthers(MemberAnswer answer, Throwable failure) {
+        attemptRefusal = operation.refused(
+                answer.code(),
+                "its member has refused the puts of its partition, and this client has not reached the shard",
+                "The cause has the member's reason.",
+                failure);
+        if (!answer.isLasting() || !sending.callOff() || !fallbackIsOver.compareAndSet(false, true)) {
+            return;
+        }
+        ResilientPut alone = new ResilientPut(map, operation, key, value, fallbacks, true);
+        Stages.whenDone(alone.result, (served, failed) -> {
+            evicted = alone.evicted;
+            Stages.complete(result, served, failed);
+        });
+        alone.start();
     }
 
     /** The error does not say which keys were stored, so the shard decides each. It could not tell what a trigger has changed. */
@@ -263,9 +296,10 @@ final class ResilientPut {
         boolean refused = answer.kind() == Kind.REFUSED
                 || (answer.kind() == Kind.REFUSED_BY_THIS_MEMBER
                         && fallbacks.breakers().stillOwns(permit, operation.key()));
+        memberSaid = answer;
         if (!decided.compareAndSet(false, true)) {
-            attemptRefused = refused;
-            if (answer.isDenial() && sending.callOff()) {
+            attemptRefusal = refused ? answer.refusal(failure) : null;
+            if (refused && answer.isLasting() && sending.callOff()) {
                 result.completeExceptionally(answer.refusal(failure));
             }
         } else if (refused) {
@@ -326,6 +360,9 @@ final class ResilientPut {
     private void writeAtShard(@Nullable Permit permit, @Nullable SentAttempt attempt) {
         Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
             Permit.giveBack(permit, failure == null && outcome.applied() && fallbacks.quick(sending.turnNanos()));
+            if (!fallbackIsOver.compareAndSet(false, true)) {
+                return;
+            }
             if (failure != null) {
                 result.completeExceptionally(verdict(failure));
             } else if (outcome.applied()) {
@@ -337,17 +374,16 @@ final class ResilientPut {
 
     /** Where the shard was never reached and the member has refused as well, nothing is in doubt. */
     private Throwable verdict(Throwable failure) {
-        if (attemptRefused && sending.callOff()) {
-            return operation.refused(
-                    ErrorCode.SHARD_UNAVAILABLE,
-                    "neither a member nor this client reached the shard",
-                    "Try again when the shard has a primary and a quorum.",
-                    failure);
+        RefusedException refusal = attemptRefusal;
+        if (refusal != null && sending.callOff()) {
+            refusal.addSuppressed(failure);
+            return refusal;
         }
         if (!Fallbacks.wasNotLetIn(failure)) {
             invalidate();
         }
-        return failure;
+        MemberAnswer answer = memberSaid;
+        return answer == null ? failure : answer.keptThrough(failure);
     }
 
     private void invalidate() {

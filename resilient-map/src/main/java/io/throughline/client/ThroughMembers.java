@@ -134,8 +134,13 @@ record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects ob
         if (answer.kind() == Kind.ALTERED) {
             throw new UnknownOutcomeException(answer.code(), answer.story(), failure);
         }
-        return ifTurnedBack(
+        CompletableFuture<DirectOutcome> atShard = new CompletableFuture<>();
+        Stages.whenDone(
                 new ResilientDecision(map.getName(), operation, attempt, fallbacks).start(),
+                (outcome, direct) ->
+                        Stages.complete(atShard, outcome, direct == null ? null : answer.keptThrough(direct)));
+        return ifTurnedBack(
+                atShard,
                 () -> CompletableFuture.failedFuture(
                         answer.kind() == Kind.REFUSED_BY_THIS_MEMBER
                                 ? answer.refusal(failure)

@@ -26,6 +26,7 @@ final class DirectFailures {
     private final RowOperation operation;
     private final long timeoutMillis;
     private @Nullable SQLException last;
+    private @Nullable SQLException ofRow;
     private boolean metLockWithoutHolder;
     private int duplicates;
     private int errors;
@@ -37,6 +38,11 @@ final class DirectFailures {
 
     void note(SQLException failure) {
         last = failure;
+    }
+
+    /** Notes that PostgreSQL has refused the row. If the shard fails before the next try ends, that refusal remains the reason. */
+    void rowWasRefused(SQLException failure) {
+        ofRow = failure;
     }
 
     /** Whether the last failure was that another session has locked the row. */
@@ -84,6 +90,9 @@ final class DirectFailures {
     }
 
     ThroughlineException timedOut(boolean mayBeStored) {
+        if (ofRow != null) {
+            return refusedByDatabase(ofRow, mayBeStored);
+        }
         SQLException failure = last;
         if (failure != null && (wasNotServed() || FailureKind.isWaitForSwitch(failure))) {
             return failed(

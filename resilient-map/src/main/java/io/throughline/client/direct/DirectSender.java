@@ -344,6 +344,7 @@ final class DirectSender {
         if (rights != null && deny(List.of(pending), rights.ofStatement(write.table(), verb, failure))) {
             return;
         }
+        pending.failures().rowWasRefused(failure);
         if (write.table().has(Trait.CONSTRAINTS) && pending.failures().isFirstDuplicate()) {
             return;
         }
