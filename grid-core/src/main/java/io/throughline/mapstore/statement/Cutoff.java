@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * The time after which a shard rejects a client's direct transaction, wherever its bytes were held up. cutoff.py is its twin in Python.
+ * The time after which a shard rejects a client's direct transaction or a member's batch, wherever its bytes were held up. cutoff.py is its twin in Python.
  *
  * <p><b>Invariant.</b> A write that has failed as unknown overwrites no write that began after that failure.
  *
@@ -19,6 +19,8 @@ import java.time.Duration;
  * transaction also holds an advisory lock that names its table and its cutoff. A member's delete first waits for the locks whose cutoff has
  * passed. There are none unless a client has lost an answer.
  *
+ * <p>A member's batch needs no advisory lock, because other members wait for its writer's row. The member does not delay its failure.
+ *
  * @param millis since 1970, on the shard's clock
  */
 public record Cutoff(long millis) {
@@ -28,10 +30,11 @@ public record Cutoff(long millis) {
     /** The upper bits of a lock's key come from the table, and are never all zero. The lower 44 bits are left to the cutoff. */
     private static final String FIRST_KEY = "((?::regclass::oid::bigint & 262143 | 262144) << 44)";
 
-    /** The cast raises the error. A function of ours could do that only after a schema migration. */
+    /** The cast raises the error. A function of ours could do that only after a schema migration. The parameter is the cutoff. */
+    static final String FAIL_IF_MISSED = "(CASE WHEN %s > ? THEN '%s' ELSE '0' END)::integer".formatted(NOW, MISSED);
+
     private static final String CHECK =
-            "SELECT (CASE WHEN %s > ? THEN '%s' ELSE '0' END)::integer FROM pg_advisory_xact_lock_shared(%s + ?)"
-                    .formatted(NOW, MISSED, FIRST_KEY);
+            "SELECT %s FROM pg_advisory_xact_lock_shared(%s + ?)".formatted(FAIL_IF_MISSED, FIRST_KEY);
 
     /**
      * pg_locks shows a bigint key as its two halves, with an objsubid of 1. Any role can take any advisory lock, so only the sessions

@@ -7,6 +7,7 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,6 +39,19 @@ public final class UserRows {
                 found.put(row.address(), one);
             }
         }
+    }
+
+    /**
+     * Reads the rows after their batch has committed.
+     *
+     * @param written whether the batch has written every row that it found
+     */
+    void readLater(Connection connection, Table table, List<RowWrite> rows, boolean written) throws SQLException {
+        try (PreparedStatement statement = table.computedRows().readBack(rows).prepare(connection);
+                ResultSet result = statement.executeQuery()) {
+            readFound(result, table, rows);
+        }
+        found.replaceAll((address, row) -> new Found(written, row.document()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.throughline.mapstore.internal.Lists;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Array;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 
 /**
  * A batch of stores and deletes as one commit in one round trip: BEGIN, the writer's lock, the statements for each table's
- * stores, attempts and deletes, COMMIT, and a look at the replication that the commit was released by.
+ * stores, attempts and deletes, its entry among the {@link CommittedBatches}, COMMIT, and a look at the replication that the commit was released by.
  *
  * <p>Tables, kinds and, for each, keys are in one order in every batch of every member (unsorted, batches deadlock: 40P01). Two
  * batches with the same two keys in different kinds still could; that takes a partition on the move, and the one that
@@ -81,6 +82,11 @@ public final class WriteStatement {
             return this != EXPIRE && this != CHANGE_END;
         }
 
+        /** Tells whether its statement notes the writes that do not apply, with {@link SqlTerms#NOTE_LEFT_ALONE}. */
+        boolean leavesAlone() {
+            return this == CONDITIONAL || this == ONE_BY_ONE || this == CHANGED;
+        }
+
         private static Kind ofPutOrDelete(RowWrite row) {
             if (row.isConditional()) {
                 return CONDITIONAL;
@@ -121,6 +127,12 @@ public final class WriteStatement {
                 sql = Cutoff.awaitAbandonedWrites(table).then(sql);
             }
             return new Part(kind, table, rows, sql);
+        }
+
+        /** Each part counts its rows from one, so its notes must be kept apart from those of earlier parts. */
+        Part withSeparateNotes() {
+            return new Part(
+                    kind, table, rows, Sql.of("SELECT " + SqlTerms.note("','")).then(sql));
         }
     }
 
@@ -170,7 +182,10 @@ public final class WriteStatement {
         tables.values()
                 .forEach(table -> table.forEach((kind, some) -> {
                     some.sort(ORDER);
-                    parts.add(Part.of(kind, some, maxClockSkew, rights));
+                    Part part = Part.of(kind, some, maxClockSkew, rights);
+                    boolean followsNotes = kind.leavesAlone()
+                            && parts.stream().anyMatch(earlier -> earlier.kind().leavesAlone());
+                    parts.add(followsNotes ? part.withSeparateNotes() : part);
                 }));
         parts.sort(Comparator.comparing(part -> part.kind() == Kind.READ_BACK));
         return new WriteStatement(parts, guard, oneByOne);
@@ -181,18 +196,21 @@ public final class WriteStatement {
      * exception that leaves the connection alive, the caller owes it a ROLLBACK.
      */
     public BatchReply execute(Connection connection, WriterStamp stamp) throws SQLException {
-        return execute(connection, stamp, TimeLimit.NONE);
+        return execute(connection, stamp, TimeLimit.NONE, BatchTicket.NONE);
     }
 
     /** As {@link #execute(Connection, WriterStamp)}, with a limit for the statements that touch the rows. */
-    public BatchReply execute(Connection connection, WriterStamp stamp, TimeLimit limit) throws SQLException {
+    public BatchReply execute(Connection connection, WriterStamp stamp, TimeLimit limit, BatchTicket ticket)
+            throws SQLException {
         List<Table> tables = Lists.map(parts, Part::table);
         Sql sql = (oneByOne ? Sql.of("ROLLBACK") : Sql.of())
                 .then(Sql.of("BEGIN", WriterGuard.lock(guard, tables)))
                 .with(stamp.epoch())
+                .with(ticket.toBegin().millis())
                 .with(stamp.member())
                 .then(limit.impose());
         parts.forEach(part -> sql.then(part.sql()));
+        sql.then(CommittedBatches.add(stamp.member(), ticket));
         try (PreparedStatement statement =
                 sql.then(WriterGuard.commit(guard, limit)).prepare(connection)) {
             statement.execute();
@@ -203,7 +221,7 @@ public final class WriteStatement {
         }
     }
 
-    /** The results are, in order: BEGIN, the writer, those of each part, COMMIT, the replication. */
+    /** The results are, in order: BEGIN, the writer, those of each part, the batch's entry, COMMIT, the replication. */
     private BatchReply reply(PreparedStatement statement, TimeLimit limit) throws SQLException {
         statement.getMoreResults();
         WriterRow writer = WriterRow.MISSING;
@@ -245,6 +263,7 @@ public final class WriteStatement {
                 }
             }
         }
+        statement.getMoreResults(); // the entry
         statement.getMoreResults(); // SET CONSTRAINTS
         limit.lift().skipToLastResult(statement);
         statement.getMoreResults(); // COMMIT
@@ -284,6 +303,28 @@ public final class WriteStatement {
         } catch (SQLException failure) {
             throw CommitGuard.failedAfterCommit(failure);
         }
+    }
+
+    /** Returns the writes that this batch has noted as not applied. */
+    Set<RowAddress> leftAlone(String notes) {
+        List<Part> noting = Lists.filter(parts, part -> part.kind().leavesAlone());
+        String[] ofParts = notes.split(",", -1);
+        Set<RowAddress> rows = new HashSet<>();
+        for (int part = 0; part < noting.size(); part++) {
+            for (String number : ofParts[part].split(" ", -1)) {
+                if (!number.isEmpty()) {
+                    rows.add(noting.get(part)
+                            .rows()
+                            .get(Integer.parseInt(number) - 1)
+                            .address());
+                }
+            }
+        }
+        return rows;
+    }
+
+    static boolean writesValue(RowWrite row) {
+        return Kind.of(row, false).stream().anyMatch(Kind::writesValues);
     }
 
     /** An attempt that a trigger has skipped leaves no trace in its row, and so looks like one that was too far ahead. */

@@ -18,13 +18,13 @@ final class WriterGuard {
      * <p>FOR SHARE: a fence, which is a plain update, waits for it. FOR KEY SHARE would not hold the fence
      * back. Where this has waited for a fence, PostgreSQL works the columns out again, from the row as it is then.
      *
-     * <p>Parameters: the writer's epoch, and the writer.
+     * <p>Parameters: the writer's epoch, the {@link Cutoff} for the batch's beginning, and the writer.
      */
     static String lock(Guard guard, Collection<Table> tables) {
         return "SELECT epoch, fenced, set_config('throughline.may_write', (epoch = ? AND NOT fenced AND "
                 + guard.allows(tables)
                 + ")::text, true)::boolean, guard.obstacle, " + guard.intercepting(tables)
-                + " FROM throughline.writer, "
+                + ", " + Cutoff.FAIL_IF_MISSED + " FROM throughline.writer, "
                 + guard.inspect(tables) + " WHERE member = ? FOR SHARE OF writer";
     }
 

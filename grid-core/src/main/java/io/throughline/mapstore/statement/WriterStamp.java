@@ -12,4 +12,9 @@ public record WriterStamp(UUID member, long epoch) {
     public long routesVersion() {
         return epoch / EPOCHS_OF_A_VERSION;
     }
+
+    /** Tells whether the writer's epoch has been raised since. A change of the routes does not count, because a failover can undo it. */
+    boolean isOutdatedBy(long present) {
+        return present % EPOCHS_OF_A_VERSION > epoch % EPOCHS_OF_A_VERSION;
+    }
 }

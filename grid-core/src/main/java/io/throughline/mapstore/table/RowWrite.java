@@ -52,11 +52,6 @@ public record RowWrite(
         return isConditional() && expected != Fingerprint.ABSENT;
     }
 
-    /** Tells whether a second copy does no harm. A conditional write could meet its expected value again, and apply twice. */
-    public boolean mayBeSentTwice() {
-        return attempt == null && !isConditional();
-    }
-
     public boolean deletes() {
         return value == null && expiry.change() != Expiry.Change.ALONE;
     }

@@ -9,6 +9,15 @@ public final class SqlTerms {
     /** The condition of every write. The guard at the start of the transaction sets it, and it is false if the writer has no row. */
     public static final String MAY_WRITE = "current_setting('throughline.may_write', true) = 'true'";
 
+    /** What a member's batch has noted about its writes that did not apply. The notes commit with it, in case its answer is lost. */
+    public static final String LEFT_ALONE = "current_setting('throughline.left_alone', true)";
+
+    /** A column that notes the write at the position {@code number}. */
+    public static final String NOTE_LEFT_ALONE = note("' ', number");
+
+    /** The note for a row of a user's table that the batch has not written. */
+    public static final String UNWRITTEN = "!";
+
     /** The condition of every read on a standby. An earlier statement of the round trip sets it if the standby has replayed enough. */
     public static final String FRESH = "current_setting('throughline.fresh', true)::boolean";
 
@@ -17,6 +26,11 @@ public final class SqlTerms {
             "(SELECT coalesce(nullif(current_setting('throughline.primary_time', true), '')::timestamptz, now()))";
 
     private SqlTerms() {}
+
+    /** Returns an expression that adds these values to {@link #LEFT_ALONE}. */
+    public static String note(String values) {
+        return "set_config('throughline.left_alone', concat(" + LEFT_ALONE + ", " + values + "), true)";
+    }
 
     /** Returns a name as a string constant, whatever {@code standard_conforming_strings} says. */
     public static String literal(String name) {

@@ -32,12 +32,17 @@ final class BatchFailures {
                 "25T02");
     }
 
+    /** Why a batch that has missed its cutoff did nothing, and is sent again. */
+    static SQLException late(SQLException failure) {
+        return new SQLException("its batch took too long to reach the shard or to lock its rows", "25T03", failure);
+    }
+
     /**
      * Something that no SQL answer tells, as where memory ran out in the driver. Without an SQLState it counts as a lost answer, so that nobody
      * takes what is left of it on the connection for his own.
      */
     static SQLException unforeseen(Throwable fault) {
-        log.error("a batch ended without an answer, and is sent again", fault);
+        log.error("a batch ended without an answer, and is looked up or sent again", fault);
         return new SQLException(fault);
     }
 
@@ -153,16 +158,25 @@ final class BatchFailures {
                         null);
     }
 
-    /** Of an attempt or a conditional write, which is not sent again. */
+    /** Of an attempt, or of a write about which its shard cannot tell. */
     static ThroughlineException answerLost(PendingWrite write, SQLException failure) {
         return write.operation()
                 .unknown(
                         ErrorCode.WRITE_TIMEOUT,
                         "its answer was lost: " + failure.getMessage(),
-                        write.row().isConditional()
+                        write.row().attempt() == null
                                 ? "Read the key to see what became of it."
                                 : "The resilient client asks the shard then.",
                         failure);
+    }
+
+    static ThroughlineException notConfirmed(PendingWrite write, String doubt) {
+        return write.operation()
+                .unknown(
+                        ErrorCode.NOT_REPLICATED,
+                        "its answer was lost, and a failover could still change its outcome: " + doubt,
+                        "Read the key when the shard's synchronous replication is back.",
+                        null);
     }
 
     /** What a row that did not take an attempt says to its client. */

@@ -8,7 +8,9 @@ import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.BatchReply;
+import io.throughline.mapstore.statement.BatchTicket;
 import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.statement.Cutoff;
 import io.throughline.mapstore.statement.Guard;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.Obstacle;
@@ -30,14 +32,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits a batch, and sends it again until it is committed, refused, or nobody waits for it any more. Sending again is
- * safe because a batch is idempotent: it says what its rows are, not how they change; and because nothing of an earlier
- * try is still running ({@link ShardWriter}). That is for trouble of the shard. If the rows may be the cause, they go to the
+ * Commits a batch, and sends it again until it is committed, refused, or nobody waits for it any more. It is sent again only
+ * if it is certainly not stored, which after a lost answer the shard has to tell ({@link LostBatch}). That is for trouble of the shard. If the rows may be the cause, they go to the
  * {@link SideLanes}. Each lane has an instance of its own.
  */
 final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<PendingWrite> {
@@ -66,6 +68,11 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     private @Nullable TimeLimit limitOfSideLane;
 
     private TimeLimit lastLimit = TimeLimit.NONE;
+
+    private record Sent(WriteStatement statement, WriterStamp stamp, BatchTicket ticket) {}
+
+    /** Null until the batch in hand has been sent. */
+    private @Nullable Sent sent;
 
     BatchWriter(
             ShardPool pool,
@@ -97,8 +104,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         Backoff backoff = new Backoff();
         List<PendingWrite> rows = side.divert(side.passOnMoved(wanted(batch)));
         while (!rows.isEmpty()) {
-            List<PendingWrite> mine = mine(rows);
-            SendResult result = mine.isEmpty() ? SendResult.ENDED : send(mine);
+            SendResult result = tryOnce(rows);
             if (result == SendResult.ENDED) {
                 return wanted(rows);
             }
@@ -121,9 +127,47 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     @Override
     public void sendOnce(List<PendingWrite> rows, TimeLimit limit) {
         limitOfSideLane = limit;
+        if (tryOnce(rows) == SendResult.SETTLED) {
+            tryOnce(wanted(rows));
+        }
+    }
+
+    private SendResult tryOnce(List<PendingWrite> rows) {
+        for (PendingWrite row : rows) {
+            LostBatch lost = row.lostIn();
+            if (lost != null) {
+                return settle(lost, Lists.filter(rows, other -> lost.equals(other.lostIn())));
+            }
+        }
         List<PendingWrite> mine = mine(rows);
-        if (!mine.isEmpty()) {
-            send(mine);
+        return mine.isEmpty() ? SendResult.ENDED : withConnection(mine, connection -> commit(connection, mine));
+    }
+
+    /** Between two lost answers the shard has committed a raised epoch. So it works, and a row may be what ends the session. */
+    private SendResult settle(LostBatch lost, List<PendingWrite> rows) {
+        SendResult result = withConnection(rows, connection -> lookUp(connection, lost, rows));
+        if (result != SendResult.SETTLED) {
+            // A write whose partition has left must not keep waiting for the shard.
+            mine(wanted(rows));
+            return result;
+        }
+        List<PendingWrite> again = Lists.filter(wanted(rows), PendingWrite::hasLostSeveralAnswers);
+        return again.isEmpty() ? result : new Setback(Setback.Kind.UNANSWERED, lost.failure()).applyTo(again);
+    }
+
+    private SendResult lookUp(ShardConnection connection, LostBatch lost, List<PendingWrite> rows) {
+        active.begin(connection);
+        try {
+            lost.settle(connection.jdbc(), rows, writer, guard, migrationRetries);
+            return SendResult.SETTLED;
+        } catch (NotAllowedException notAllowed) {
+            return notAllowed(rows, notAllowed);
+        } catch (SQLException failure) {
+            return failed(connection, rows, failure, FailureKind.of(failure));
+        } catch (RuntimeException | Error fault) {
+            return failed(connection, wanted(rows), BatchFailures.unforeseen(fault), FailureKind.MAYBE_STORED);
+        } finally {
+            active.end();
         }
     }
 
@@ -166,9 +210,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         });
     }
 
-    private SendResult send(List<PendingWrite> rows) {
+    private SendResult withConnection(List<PendingWrite> rows, Function<ShardConnection, SendResult> work) {
         try (ShardConnection connection = pool.connectToWrite()) {
-            return commit(connection, rows);
+            return work.apply(connection);
         } catch (SQLException notConnected) {
             rows.forEach(row -> BatchFailures.notConnected(row, notConnected));
             metrics.retried();
@@ -181,8 +225,11 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         active.begin(connection);
         try {
             skipGuard.check(connection.jdbc(), gathered);
+            // After a pause, this thread may resume before those that give up.
+            gathered.forEach(row -> row.failIfLessTimeThan(Duration.ZERO));
             rows = wanted(gathered);
             WriterStamp stamp = writer.authorize(connection.jdbc());
+            writer.requireLease();
             int wanted = rows.size();
             rows = MissingRows.refuse(rows, writer, connection.jdbc());
             int toSend = gathered.size() - (wanted - rows.size());
@@ -202,8 +249,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         } catch (SQLException failure) {
             return failed(connection, rows, failure, FailureKind.of(failure));
         } catch (RuntimeException | Error fault) {
-            return failed(connection, rows, BatchFailures.unforeseen(fault), FailureKind.MAYBE_STORED);
+            return unanswered(connection, rows, BatchFailures.unforeseen(fault));
         } finally {
+            sent = null;
             active.end();
         }
     }
@@ -215,10 +263,15 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         try {
             reply = writeOrSingleOut(connection, rows, stamp);
         } catch (SQLException failure) {
-            return connection.kindOf(failure) == FailureKind.MAYBE_STORED
-                    ? unanswered(connection, rows, failure)
+            if (connection.kindOf(failure) == FailureKind.MAYBE_STORED) {
+                return unanswered(connection, rows, failure);
+            }
+            closeSent();
+            return Cutoff.wasMissed(failure)
+                    ? late(connection, rows, failure)
                     : rolledBack(connection, rows, stamp, Setback.of(failure, lastLimit, System.nanoTime() - begin));
         }
+        closeSent();
         if (reply.obstacle() == Obstacle.UNLOGGED
                 && !reply.applied()
                 && tablesOf(rows).size() > 1) {
@@ -239,12 +292,16 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             return write(connection.jdbc(), batch, rows, stamp);
         } catch (SQLException failure) {
             if (!FailureKind.isOfUserTable(failure, connection.kindOf(failure))
+                    || Cutoff.wasMissed(failure)
                     || rows.stream().noneMatch(row -> row.table().has(Trait.CONSTRAINTS))) {
                 throw failure;
             }
             metrics.retried();
-            return WriteStatement.afterRefusal(rows, guard, maxClockSkew, writer.rights())
-                    .execute(connection.jdbc(), stamp, lastLimit);
+            return send(
+                    WriteStatement.afterRefusal(rows, guard, maxClockSkew, writer.rights()),
+                    connection.jdbc(),
+                    batch,
+                    stamp);
         }
     }
 
@@ -254,14 +311,49 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         Guard chosen = quickGuard.choose(connection, tables);
         lastLimit = limitOf(batch, tables, chosen);
         BatchReply reply =
-                WriteStatement.of(rows, chosen, maxClockSkew, writer.rights()).execute(connection, stamp, lastLimit);
+                send(WriteStatement.of(rows, chosen, maxClockSkew, writer.rights()), connection, batch, stamp);
         // Migrations raise the epoch. The full guard would find that too, and then cost double for a second.
         if (reply.applied() || chosen instanceof CommitGuard || reply.writer().epoch() != stamp.epoch()) {
             return reply;
         }
         quickGuard.forget();
         lastLimit = limitOf(batch, tables, guard);
-        return WriteStatement.of(rows, guard, maxClockSkew, writer.rights()).execute(connection, stamp, lastLimit);
+        return send(WriteStatement.of(rows, guard, maxClockSkew, writer.rights()), connection, batch, stamp);
+    }
+
+    private BatchReply send(
+            WriteStatement statement, Connection connection, List<PendingWrite> batch, WriterStamp stamp)
+            throws SQLException {
+        closeSent();
+        PendingWrite last = batch.get(0);
+        long bytes = 0;
+        for (PendingWrite write : batch) {
+            last = last.isMoreUrgentThan(write) ? write : last;
+            bytes += write.bytes();
+        }
+        long number = writer.listsBatches() ? writer.batchNumbers().open(last.deadlineNanos()) : 0;
+        BatchTicket ticket = writer.ticket(number, side.socketTimeout(), bytes);
+        // A write that has failed by now must get no cutoff that counts from after its failure.
+        if (!batch.stream().allMatch(PendingWrite::wanted)) {
+            ticket = ticket.expired();
+        }
+        sent = new Sent(statement, stamp, ticket);
+        return statement.execute(connection, stamp, lastLimit, ticket);
+    }
+
+    private void closeSent() {
+        if (sent != null) {
+            writer.batchNumbers().close(sent.ticket().number());
+        }
+    }
+
+    /** This member may have paused, or the shard's clock may have jumped. */
+    private SendResult late(ShardConnection connection, List<PendingWrite> rows, SQLException failure)
+            throws SQLException {
+        SendResult result = failed(connection, rows, BatchFailures.late(failure), FailureKind.NOT_STORED);
+        sent = null;
+        writer.followRoutes(connection.jdbc());
+        return result;
     }
 
     /** Tables of ours need no limit while the quick guard proves that they have no triggers. */
@@ -305,11 +397,30 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         return failed(connection, rows, failure, FailureKind.NOT_STORED);
     }
 
-    /** Between two lost answers the shard has committed a raised epoch. So it works, and a row may be what ends the session. */
+    /** An attempt is not looked up, because its client asks the shard itself. */
     private SendResult unanswered(ShardConnection connection, List<PendingWrite> rows, SQLException failure) {
-        boolean again = rows.stream().anyMatch(PendingWrite::mayBeStored);
-        SendResult result = failed(connection, rows, failure, FailureKind.MAYBE_STORED);
-        return again ? new Setback(Setback.Kind.UNANSWERED, failure).applyTo(rows) : result;
+        // The duty to raise the epoch comes first, because a caller that hears of its failure may write again at once.
+        abandon(connection);
+        metrics.retried();
+        if (sent == null) {
+            rows.forEach(row -> row.notStored(failure));
+        } else {
+            LostBatch lost =
+                    new LostBatch(sent.statement(), sent.stamp(), sent.ticket().number(), failure);
+            for (PendingWrite row : wanted(rows)) {
+                if (sent.ticket().isListed() && row.row().attempt() == null) {
+                    row.lost(lost);
+                } else {
+                    row.fail(BatchFailures.answerLost(row, failure));
+                }
+            }
+        }
+        return SendResult.FAILED;
+    }
+
+    private void abandon(ShardConnection connection) {
+        writer.answerLost(connection.backendPid());
+        connection.discard();
     }
 
     @Override
@@ -387,6 +498,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         return SendResult.FAILED;
     }
 
+    /** For a failure that has certainly stored none of these rows. */
     private SendResult failed(
             ShardConnection connection, List<PendingWrite> rows, SQLException failure, FailureKind kind) {
         metrics.retried();
@@ -401,23 +513,10 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
                 rows.forEach(row -> row.notStored(failure));
             }
             case MAYBE_STORED -> {
-                writer.answerLost(connection.backendPid());
-                connection.discard();
-                rows.forEach(row -> inDoubt(row, failure));
+                abandon(connection);
+                rows.forEach(row -> row.notStored(failure));
             }
         }
         return SendResult.FAILED;
-    }
-
-    /**
-     * An attempt is not sent again: by then its row may have taken it, and forgotten it for newer ones, and would take it a second
-     * time (docs/internals/races.md). Its client goes to the shard, where that is asked.
-     */
-    private static void inDoubt(PendingWrite row, SQLException failure) {
-        if (row.row().mayBeSentTwice()) {
-            row.maybeStored(failure);
-        } else {
-            row.fail(BatchFailures.answerLost(row, failure));
-        }
     }
 }

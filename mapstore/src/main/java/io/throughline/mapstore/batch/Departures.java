@@ -4,8 +4,8 @@ import io.throughline.mapstore.writer.ShardRoutes;
 import java.util.function.BiPredicate;
 
 /**
- * Passes on the operations whose partitions have moved to another shard. An operation keeps its deadline, and remembers whether it may be
- * stored. Nothing that it has sent to the old shard can still apply, because the move has raised the epoch there. Thread-safe.
+ * Passes on the operations whose partitions have moved to another shard. An operation keeps its deadline. A write that may be
+ * stored stays until the old shard has told what became of it. Thread-safe.
  *
  * @param offer queues an operation on another shard's lanes without waiting, and tells whether there was room
  */
@@ -16,7 +16,7 @@ record Departures<T extends Pending>(ShardRoutes routes, MapLanes lanes, BiPredi
     }
 
     boolean hasLeft(T operation) {
-        return routes.hasLeft(operation.map(), operation.partition());
+        return !operation.mayBeStored() && routes.hasLeft(operation.map(), operation.partition());
     }
 
     /** Returns true if another lane has the operation now. The caller must then not touch it again. */

@@ -128,16 +128,6 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         finish(null);
     }
 
-    /** Takes the place of an operation that has lost an answer. To be called before this is submitted. */
-    final void continues(Pending earlier) {
-        unanswered = true;
-        lastFailure = earlier.lastFailure;
-        phase.set(Phase.SENT);
-        if (!earlier.isOverdue()) {
-            deadlineNanos = earlier.deadlineNanos;
-        }
-    }
-
     final void keepsDeadlineOf(Pending earlier) {
         deadlineNanos = earlier.deadlineNanos;
     }
@@ -218,10 +208,16 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         }
     }
 
-    /** The answer got lost, so this stays in doubt, whatever a later try says, until one succeeds. */
+    /** The answer got lost, so this stays in doubt until its shard tells what has become of it. */
     final void maybeStored(Throwable failure) {
         lastFailure = failure;
         unanswered = true;
+    }
+
+    /** The shard has ended the doubt, and this may be sent again. */
+    void provedNotStored() {
+        unanswered = false;
+        phase.compareAndSet(Phase.SENT, Phase.WAITING);
     }
 
     final boolean mayBeStored() {

@@ -10,6 +10,7 @@ import io.throughline.mapstore.table.RowWrite;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A store or a delete that waits for its commit. */
@@ -25,6 +26,8 @@ public final class PendingWrite extends Pending {
     private volatile @Nullable Object expired;
     private volatile @Nullable String stored;
     private volatile @Nullable TimelyDeadlines timely;
+    private volatile @Nullable LostBatch lostIn;
+    private final AtomicInteger lostAnswers = new AtomicInteger();
     private volatile @Nullable Lane<PendingWrite> firstLane;
 
     public PendingWrite(RowWrite row, Duration timeout) {
@@ -73,11 +76,35 @@ public final class PendingWrite extends Pending {
         return skipping;
     }
 
-    /** A put that is sent again may find its own first copy expired. That is no entry's end, because the put has not returned yet. */
+    void lost(LostBatch batch) {
+        lostIn = batch;
+        lostAnswers.incrementAndGet();
+        maybeStored(batch.failure());
+    }
+
+    /** Returns the batch that may have stored this write, if there is one. */
+    @Nullable
+    LostBatch lostIn() {
+        return lostIn;
+    }
+
+    boolean hasLostSeveralAnswers() {
+        return lostAnswers.get() > 1;
+    }
+
+    @Override
+    void provedNotStored() {
+        lostIn = null;
+        super.provedNotStored();
+    }
+
+    /** Tells whether this write has succeeded without its answer. That can take long, so others may have changed its row since. */
+    public boolean wasLookedUp() {
+        return lostIn != null;
+    }
+
     void foundExpired(@Nullable Object column) {
-        if (row.value() == null || !mayBeStored()) {
-            expired = column;
-        }
+        expired = column;
     }
 
     /** Returns the column of the expired value that this write has removed from its row, if there was one. */

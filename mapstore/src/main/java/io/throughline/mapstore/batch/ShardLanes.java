@@ -32,7 +32,6 @@ public final class ShardLanes implements AutoCloseable {
     private final MigrationRetries migrationRetries;
     private final ShardMetrics metrics;
     private final LoadBudget budget;
-    private final MapLanes neighbours;
     private final OpenWrites openWrites;
     private final SkipGuard skipGuard;
     private final int loadsOfOneBatch;
@@ -66,7 +65,6 @@ public final class ShardLanes implements AutoCloseable {
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
         this.budget = budget;
-        this.neighbours = neighbours;
         this.skipGuard = new SkipGuard(pool.shard());
         this.openWrites = new OpenWrites(pool, metrics, write.timeout());
         this.loadsOfOneBatch = read.batchLimit();
@@ -176,10 +174,6 @@ public final class ShardLanes implements AutoCloseable {
         shardWriter.use();
         if (migrationRetries.mayCome(write.partition())) {
             write.mayBeMigrationRetry();
-        }
-        writesAside.resume(write);
-        if (shardWriter.routes().version() > 0) {
-            neighbours.all().forEach(other -> other.writesAside.resume(write));
         }
         write.submittedTo(writes);
         offer(writes, write, "write.queue-limit");

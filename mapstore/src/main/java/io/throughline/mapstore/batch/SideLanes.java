@@ -5,7 +5,6 @@ import io.throughline.mapstore.batch.SideQueue.Group;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.TimeLimit;
-import io.throughline.mapstore.table.RowAddress;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +64,6 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
     private final Departures<T> departures;
     private final SideQueue<T> queue;
     private final Suspects suspects = new Suspects(System::nanoTime);
-    private final Map<RowAddress, T> inDoubt = new ConcurrentHashMap<>();
     private final Map<Thread, Long> sendingSince = new ConcurrentHashMap<>();
     private final AtomicBoolean started = new AtomicBoolean();
 
@@ -82,6 +80,10 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
         this.queue = new SideQueue<>(batchLimit);
     }
 
+    Duration socketTimeout() {
+        return limits.socketTimeout();
+    }
+
     TimeLimit limitOnMainLane(List<T> batch) {
         return limits.onMainLane(batch);
     }
@@ -91,12 +93,12 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
         if (!suspects.anyLeft() && queue.rows() == 0) {
             return batch;
         }
-        inDoubt.values().removeIf(earlier -> !suspects.include(earlier.address()));
         List<T> kept = new ArrayList<>();
         List<T> taken = new ArrayList<>();
         for (T operation : batch) {
             boolean suspect = queue.has(operation.address()) || suspects.include(operation.address());
-            (suspect ? taken : kept).add(operation);
+            // A store that began again would not know that it may be stored.
+            (suspect && !operation.mayBeStored() ? taken : kept).add(operation);
         }
         take(taken);
         return kept;
@@ -139,9 +141,6 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
                 continue;
             }
             suspects.suspect(operation.address());
-            if (operation.mayBeStored()) {
-                inDoubt.put(operation.address(), operation);
-            }
             operation.beginAgain();
         }
         if (!withThreads.isEmpty()) {
@@ -150,14 +149,6 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
                 start("-sorting", false);
                 start("-slow", true);
             }
-        }
-    }
-
-    /** To be called before an operation is queued. A store that begins again after a lost answer must never be called refused. */
-    void resume(T operation) {
-        T earlier = inDoubt.isEmpty() ? null : inDoubt.remove(operation.address());
-        if (earlier != null) {
-            operation.continues(earlier);
         }
     }
 

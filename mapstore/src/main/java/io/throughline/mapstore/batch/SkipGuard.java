@@ -47,11 +47,11 @@ public final class SkipGuard {
         return last != null && last.allowed();
     }
 
-    /** Refuses the writes of a batch that must not skip values. One that may be stored has passed this check before. */
+    /** Refuses the writes of a batch that must not skip values. */
     void check(Connection connection, List<PendingWrite> batch) throws SQLException {
         Map<String, Boolean> allowed = new HashMap<>();
         for (PendingWrite write : batch) {
-            boolean skips = write.isSkipping() && !write.mayBeStored();
+            boolean skips = write.isSkipping();
             if (!skips && askedFor.isEmpty()) {
                 continue;
             }

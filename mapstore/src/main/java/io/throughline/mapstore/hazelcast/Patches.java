@@ -47,8 +47,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -317,9 +317,9 @@ public final class Patches implements AutoCloseable {
         }
     }
 
-    /** Returns the check of this member's lease, which is always true for a member that has none. */
-    public BooleanSupplier leaseCheck() {
-        return MemberLease.of(engine)::isHeld;
+    /** Returns the milliseconds that are left of this member's lease. They never run out for a member that has none. */
+    public LongSupplier leaseLeft() {
+        return MemberLease.of(engine)::millisLeft;
     }
 
     /** A stock member has no lease, so it could not tell whether its view is the majority's. */

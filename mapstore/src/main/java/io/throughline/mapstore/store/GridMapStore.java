@@ -363,6 +363,9 @@ public final class GridMapStore
     private @Nullable Object await(PendingWrite write, Object key, @Nullable Set<Object> changed) {
         try {
             map().lanesOf(write.partition()).await(write);
+            if (write.wasLookedUp()) {
+                map().evict(key);
+            }
             return readsBack() && !write.row().deletes() ? MapWiring.readBack(write) : null;
         } catch (ThroughlineException e) {
             if (changed != null && e.code() == ErrorCode.ROW_CHANGED) {

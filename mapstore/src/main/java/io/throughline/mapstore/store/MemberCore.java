@@ -73,7 +73,7 @@ public final class MemberCore {
         this.patches = patches;
         this.meters = meters;
         this.refusals = Refusals.provide(member.hazelcast(), meters);
-        this.membership = new Membership(member.hazelcast(), config.majority(), patches.leaseCheck());
+        this.membership = new Membership(member.hazelcast(), config.majority(), patches.leaseLeft());
         membership.watch();
         this.ownership = new Ownership(MemberPartitions.of(member));
         // A retried write may have used up its timeout at the old owner, behind another write that did.

@@ -7,7 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -30,12 +30,12 @@ public final class Membership {
     private final HazelcastInstance hazelcast;
     private final MergeState mergeState = new MergeState();
     private final int majority;
-    private final BooleanSupplier holdsLease;
+    private final LongSupplier leaseLeft;
     private volatile MemberList last = new MemberList(Set.of(), Set.of(), Set.of());
 
     /** @param majority how many members, itself included, must hear each other */
-    public Membership(HazelcastInstance hazelcast, int majority, BooleanSupplier holdsLease) {
-        this.holdsLease = holdsLease;
+    public Membership(HazelcastInstance hazelcast, int majority, LongSupplier leaseLeft) {
+        this.leaseLeft = leaseLeft;
         this.hazelcast = hazelcast;
         this.majority = majority;
     }
@@ -82,8 +82,12 @@ public final class Membership {
      */
     boolean mayFence() {
         return hearsMajority()
-                && holdsLease.getAsBoolean()
+                && leaseMillisLeft() > 0
                 && (majority == 1 || dataMembers().size() >= majority);
+    }
+
+    long leaseMillisLeft() {
+        return leaseLeft.getAsLong();
     }
 
     private boolean minimumIsThere() {

@@ -29,6 +29,13 @@ public final class NotAllowedException extends SQLException {
                 false);
     }
 
+    static NotAllowedException noLease(String shard) {
+        return new NotAllowedException(
+                "this member has no recent answer from a majority of the members, and writes nothing to " + shard
+                        + " meanwhile",
+                false);
+    }
+
     static NotAllowedException merging(String shard) {
         return new NotAllowedException(
                 "this member merges into another cluster, and sends nothing to " + shard + " meanwhile", false);

@@ -2,12 +2,14 @@ package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.statement.BatchRights;
+import io.throughline.mapstore.statement.CommittedBatches;
 import io.throughline.mapstore.statement.Receipts;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,11 @@ final class OwnWriterRow {
     private volatile BatchRights rights = BatchRights.ALL;
     private volatile MissingPartitions missing = MissingPartitions.NONE;
     private volatile long receiptsPurgedUntil;
+    private volatile boolean listsBatches;
+    private volatile long batchesPurgedUntil;
+
+    /** The shard's time at the origin of {@link System#nanoTime}, in milliseconds. It is too low by the time that an answer takes. */
+    private volatile long clockOrigin;
 
     OwnWriterRow(String shard, UUID self, Membership membership, Consumer<String> whenFenced) {
         this.shard = shard;
@@ -66,6 +73,7 @@ final class OwnWriterRow {
             WriterSql.register(connection, self, membership.address());
             registered = true;
         }
+        readClock(connection);
         WriterRow row = WriterSql.row(connection, self);
         if (row.fenced()) {
             throw markFenced();
@@ -86,6 +94,13 @@ final class OwnWriterRow {
             log.warn(
                     "{} lacks a schema migration, so a resilient put of a busy key can fail when a member pauses."
                             + " Run 'grid-member migrate', and restart this member.",
+                    shard);
+        }
+        listsBatches = CommittedBatches.areKept(connection);
+        if (!listsBatches) {
+            log.warn(
+                    "{} lacks a schema migration, so a write whose answer is lost, as in a failover, fails as unknown."
+                            + " Run 'grid-member migrate'.",
                     shard);
         }
         if (!rights.seesLocks()) {
@@ -117,14 +132,39 @@ final class OwnWriterRow {
         }
     }
 
+    boolean listsBatches() {
+        return listsBatches;
+    }
+
+    /** Purges this member's entries below a number, or looks whether the shard has got their table by now. */
+    void maintainBatches(Connection connection, long forgottenBelow) throws SQLException {
+        if (!listsBatches) {
+            listsBatches = CommittedBatches.areKept(connection);
+        } else if (forgottenBelow > Math.max(1, batchesPurgedUntil)) {
+            CommittedBatches.purge(connection, self, batchesPurgedUntil, forgottenBelow);
+            batchesPurgedUntil = forgottenBelow;
+        }
+    }
+
+    /** Returns a time that the shard's clock has reached. */
+    long shardMillis() {
+        return clockOrigin + TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private void readClock(Connection connection) throws SQLException {
+        long millis = WriterSql.now(connection);
+        clockOrigin = millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
     /**
-     * Reads the row, if it is there by now.
+     * Reads the row, if it is there by now, and the shard's clock, which a failover may have changed.
      *
      * @throws NotAllowedException as {@link #found}
      */
     void reread(Connection connection) throws SQLException {
         WriterStamp known = stamp;
         if (known != null) {
+            readClock(connection);
             found(WriterSql.row(connection, known.member()));
         }
     }

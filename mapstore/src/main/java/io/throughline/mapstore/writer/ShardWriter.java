@@ -3,6 +3,8 @@ package io.throughline.mapstore.writer;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.statement.BatchRights;
+import io.throughline.mapstore.statement.BatchTicket;
+import io.throughline.mapstore.statement.Cutoff;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.writer.Duties.Gain;
@@ -31,6 +33,8 @@ import java.util.function.Consumer;
  *   <li>an answer was lost: this member's own epoch is raised. The duty outlives the operation that lost it.
  * </ul>
  *
+ * <p>A member that was replaced could adopt its raised epoch before it is fenced. So a batch also has to begin within the member's lease.
+ *
  * <p><b>What would break it.</b> A fence that is not waited for; {@code FOR KEY SHARE}, which doesn't conflict with the
  * update; a check in a statement of its own, whose snapshot is old by the time of the write; a fenced member that
  * registers anew under the same UUID, which {@code registered} rules out; a minority that fences the majority, which is
@@ -52,6 +56,7 @@ public final class ShardWriter {
     /** With {@code strict-lease}: what a member that left out of order owned isn't written while it may still serve what it holds. */
     private final PartitionTimes leases;
 
+    private final BatchNumbers batchNumbers = new BatchNumbers();
     private volatile WriterSession session;
 
     /**
@@ -181,6 +186,33 @@ public final class ShardWriter {
         return session().ownRow().rights();
     }
 
+    /** Tells whether a batch can be looked up after a lost answer. It is known once {@link #authorize} has returned. */
+    public boolean listsBatches() {
+        return session().ownRow().listsBatches();
+    }
+
+    public BatchNumbers batchNumbers() {
+        return batchNumbers;
+    }
+
+    /** @throws NotAllowedException if the shard would reject a batch, because the lease is over */
+    public void requireLease() throws NotAllowedException {
+        if (membership.leaseMillisLeft() <= 0) {
+            throw NotAllowedException.noLease(shard);
+        }
+    }
+
+    /** Returns the ticket for a batch that is sent now. {@link #authorize} must have returned. */
+    public BatchTicket ticket(long number, Duration socketTimeout, long bytes) {
+        // In this order, a pause in between can only make the cutoffs earlier.
+        long now = session().ownRow().shardMillis();
+        long lease = membership.leaseMillisLeft();
+        return new BatchTicket(
+                number,
+                new Cutoff(now + Math.min(lease, socketTimeout.toMillis())),
+                Cutoff.of(now, socketTimeout, bytes));
+    }
+
     /** They are known once {@link #authorize} has returned, and may have been reopened since. */
     public MissingPartitions missing() {
         return session().ownRow().missing();
@@ -195,7 +227,7 @@ public final class ShardWriter {
         return routes;
     }
 
-    /** Learns now whether the shard has other routes, which the member would otherwise notice within two seconds. */
+    /** Learns now whether the shard has other routes or another time, which the member would otherwise notice within two seconds. */
     public void followRoutes(Connection connection) throws SQLException {
         session().ownRow().reread(connection);
         authorize(connection);
@@ -233,6 +265,7 @@ public final class ShardWriter {
             routes.exchange(connection, stamp.member());
         }
         session().ownRow().maintainReceipts(connection);
+        session().ownRow().maintainBatches(connection, batchNumbers.forget(System.nanoTime()));
     }
 
     /**

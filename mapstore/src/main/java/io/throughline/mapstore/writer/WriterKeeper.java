@@ -4,6 +4,7 @@ import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.statement.CommittedBatches;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -87,6 +88,9 @@ public final class WriterKeeper {
         writer.refresh(connection);
         if (nextPurge.hasPassed()) {
             WriterSql.purge(connection, RETENTION);
+            if (writer.listsBatches()) {
+                CommittedBatches.purgeThoseOfFencedWriters(connection);
+            }
             nextPurge = Deadline.after(BETWEEN_PURGES);
         }
     }

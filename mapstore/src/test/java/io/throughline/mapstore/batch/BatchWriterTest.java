@@ -60,8 +60,8 @@ class BatchWriterTest {
             (self, method, arguments) -> partition(((Integer) arguments[0]).intValue() == ON_ITS_WAY))));
     private final Member member = stub(Member.class, (self, method, arguments) -> new UUID(0, 1));
     private final Cluster cluster = stub(Cluster.class, (self, method, arguments) -> member);
-    private final Membership membership =
-            new Membership(stub(HazelcastInstance.class, (self, method, arguments) -> cluster), 1, () -> true);
+    private final Membership membership = new Membership(
+            stub(HazelcastInstance.class, (self, method, arguments) -> cluster), 1, () -> Long.MAX_VALUE);
     private final SideLanes<PendingWrite> side = new SideLanes<>(
             "test",
             new TimeLimits(LONG),
@@ -105,7 +105,7 @@ class BatchWriterTest {
 
     /** What is left of the answer on its connection must not be taken for that to the next batch. */
     @Test
-    void what_ends_in_an_unforeseen_way_is_in_doubt_and_its_connection_is_closed() {
+    void what_ends_in_an_unforeseen_way_closes_its_connection() {
         AtomicInteger closed = new AtomicInteger();
         PendingWrite write = write("k", MINE, LONG);
         write.givesUpOnItsLane();
@@ -117,7 +117,7 @@ class BatchWriterTest {
             write.succeed();
             tries.join();
         }
-        assertThat(write.mayBeStored()).isTrue();
+        assertThat(write.mayBeStored()).as("it was never sent").isFalse();
     }
 
     /** Each write whose row is locked waits for it, and those of rows that it has known as locked. */

@@ -4,7 +4,6 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
@@ -122,20 +121,16 @@ class SideLanesTest {
     }
 
     @Test
-    void a_store_that_begins_again_keeps_its_lost_answer_and_its_deadline() {
+    void a_store_that_may_be_stored_does_not_begin_again() {
         try (SideLanes<PendingWrite> side = sideLanes((writes, limit) -> {})) {
+            PendingWrite earlier = write("key");
+            earlier.givesUpOnItsLane();
+            side.takeSetBack(slow(List.of(earlier)));
             PendingWrite stacked = write("key");
             stacked.givesUpOnItsLane();
             stacked.maybeStored(new SQLException("lost"));
-            side.takeSetBack(slow(List.of(stacked)));
-            PendingWrite again = write("key");
 
-            side.resume(again);
-
-            assertThat(stacked.beginsAgain()).isTrue();
-            assertThat(again.failure(ErrorCode.ROW_LOCKED, "locked", "Wait.", null))
-                    .isInstanceOf(UnknownOutcomeException.class);
-            assertThat(again.deadlineNanos()).isEqualTo(stacked.deadlineNanos());
+            assertThat(side.divert(List.of(stacked))).containsExactly(stacked);
         }
     }
 

@@ -148,6 +148,7 @@ final class CheckCost {
         boolean guarded = variant == Variant.AND_REPLICATION_GUARDED;
         if (guarded) {
             statement.setLong(parameter++, 0);
+            statement.setLong(parameter++, Long.MAX_VALUE);
         }
         if (checked) {
             statement.setObject(parameter++, MEMBER);

@@ -76,6 +76,37 @@ class LostAnswerTest {
         assertThat(shard.grid.kv().get(shard.key)).isEqualTo("newest");
     }
 
+    /** The member reaches its shard no more, so it cannot raise its epoch. */
+    @Test
+    void a_put_that_has_failed_as_unknown_is_rejected_after_its_cutoff() throws Exception {
+        Held held = shard.proxy.holdFrom("given up");
+        CompletableFuture<Void> put =
+                shard.grid.kv().setAsync(shard.key, "given up").toCompletableFuture();
+        await().until(held::hasBytes);
+        shard.proxy.refuseNew(true);
+        shard.proxy.holdToServer();
+        assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN");
+        database.execute("shard-1", "UPDATE kv.entries SET value = 'newest'");
+
+        deliverAndAwait(held);
+
+        assertThat(shard.row()).containsExactly("newest");
+    }
+
+    @Test
+    void a_lost_answer_is_unknown_on_a_shard_that_lacks_the_migration() throws Exception {
+        shard.close();
+        database.execute("shard-1", "DROP TABLE throughline.committed_batch");
+        shard = new ProxiedShard(database, "");
+        CompletableFuture<Runnable> cut = shard.proxy.loseAnswerTo("unlisted");
+        CompletableFuture<Void> put =
+                shard.grid.kv().setAsync(shard.key, "unlisted").toCompletableFuture();
+
+        resultOf(cut).run();
+
+        assertThatThrownBy(() -> resultOf(put)).hasMessageContainingAll("[UNKNOWN", "its answer was lost");
+    }
+
     @Test
     void a_put_that_may_be_on_its_old_shard_is_not_called_refused_by_its_new_one() throws Exception {
         StepwiseMove.enable(

@@ -15,7 +15,7 @@ class MembershipTest {
     @Test
     void a_member_that_has_shut_down_hears_no_majority_and_so_fences_no_one() {
         HazelcastInstance member = Hazelcast.newHazelcastInstance(alone());
-        Membership membership = new Membership(member, 1, () -> true);
+        Membership membership = new Membership(member, 1, () -> Long.MAX_VALUE);
         assertThat(membership.hearsMajority()).isTrue();
 
         member.shutdown();
@@ -30,7 +30,7 @@ class MembershipTest {
                 alone().addSplitBrainProtectionConfig(new SplitBrainProtectionConfig(Membership.MAJORITY, true, 2)
                         .setFunctionImplementation(members -> true)));
         try {
-            Membership membership = new Membership(member, 2, () -> true);
+            Membership membership = new Membership(member, 2, () -> Long.MAX_VALUE);
             await().until(membership::hearsMajority);
 
             assertThat(membership.mayFence()).isFalse();

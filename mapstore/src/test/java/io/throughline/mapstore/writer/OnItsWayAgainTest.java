@@ -77,7 +77,7 @@ class OnItsWayAgainTest {
                     method.getName().equals("getInternalPartitions") ? new InternalPartition[0] : partition())));
     private final ShardWriter writer = new ShardWriter(
             FixedRoutes.ofOneShard(),
-            new Membership(hazelcast(), 1, () -> true),
+            new Membership(hazelcast(), 1, () -> Long.MAX_VALUE),
             ownership,
             Duration.ZERO,
             shard -> {});

@@ -234,7 +234,7 @@ class ShardWriterTest {
                         (proxy, method, arguments) ->
                                 method.getName().equals("getLifecycleService") ? running : cluster),
                 1,
-                () -> true);
+                () -> Long.MAX_VALUE);
     }
 
     private UUID who() {

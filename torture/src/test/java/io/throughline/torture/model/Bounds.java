@@ -27,6 +27,7 @@ enum Bounds {
     HAND_OVER_AND_LOST_ANSWER(
             1, Scenario.of(Budget.NONE.withHandOvers(1).withCuts(1), client(PLAIN_PUT), client(PLAIN_PUT, PLAIN_GET))),
     LOST_ANSWER(1, Scenario.of(Budget.NONE.withCuts(1), client(PLAIN_PUT, PLAIN_PUT), client(PLAIN_GET))),
+    LOST_ANSWER_BESIDE_A_REMOVE(1, Scenario.of(Budget.NONE.withCuts(1), client(PLAIN_PUT), client(RESILIENT_REMOVE))),
     REFUSALS(
             1,
             Scenario.of(Budget.NONE.withCuts(1), client(PLAIN_PUT), client(PLAIN_PUT, PLAIN_GET))
@@ -156,6 +157,7 @@ enum Bounds {
             case EPOCH_AT_HAND_OVER -> HAND_OVER;
             case EPOCH_OF_EVERYONE -> HANDED_ON;
             case EPOCH_BEFORE_RESEND -> LOST_ANSWER;
+            case BATCH_LOOKED_UP -> LOST_ANSWER_BESIDE_A_REMOVE;
             case POSITION_ASKED -> STANDBY_REFILLS_BESIDE_A_FALLBACK;
             case ROW_GUARD, ID_IN_ATTEMPTS, OVERLAY_WITHOUT_VALUES, REPEATED_NOT_KEPT -> FALLBACK_BESIDE_A_PUT;
             case FORGOTTEN_REFUSED, SEAL, LATER_DEADLINES -> LOST_COPY;

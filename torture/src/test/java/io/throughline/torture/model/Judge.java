@@ -32,7 +32,8 @@ final class Judge {
         if (fate.told() == Told.REFUSED) {
             return broken(after, Property.REFUSED_IS_NEVER_STORED);
         }
-        if (operation.resilient() && state.history().positionOf(operation.number()) > 0) {
+        boolean once = operation.resilient() || state.owner() == Member.A;
+        if (once && state.history().positionOf(operation.number()) > 0) {
             return broken(after, Property.ONCE);
         }
         return late(state, operation, member, deadline) ? broken(after, Property.NOTHING_LATE) : after;

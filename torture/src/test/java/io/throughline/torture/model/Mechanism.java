@@ -7,6 +7,7 @@ enum Mechanism {
     EPOCH_AT_HAND_OVER("a new owner raises the epochs of the others"),
     EPOCH_OF_EVERYONE("a new owner raises all of them, not only that of the one it has the partition from"),
     EPOCH_BEFORE_RESEND("a member raises its own epoch before it sends again what got no answer"),
+    BATCH_LOOKED_UP("a member sends a batch again only if the shard has not committed it"),
     MEMORY_BOUND("what a silent member holds has expired before it is replaced"),
     BACKUP_ACKNOWLEDGES("a put is acknowledged when the backup has it, or what the backup had has expired"),
     POSITION_ASKED("a refill from a standby asks the primary for the position first"),

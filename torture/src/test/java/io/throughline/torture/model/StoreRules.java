@@ -7,6 +7,7 @@ import io.throughline.torture.model.Message.Backup;
 import io.throughline.torture.model.Message.Batch;
 import io.throughline.torture.model.Message.Request;
 import io.throughline.torture.model.Scenario.Trait;
+import io.throughline.torture.model.Work.Answer;
 import io.throughline.torture.model.Work.Task;
 
 /** A member's store: its duties, the batch, and then memory, the backup and the client. */
@@ -49,7 +50,9 @@ final class StoreRules implements Rules {
         if (!member.owner()) {
             moved(state, number, moves);
         } else if (duties.done(member)) {
-            if (!leaseRuns(state, number)) {
+            if (member.work().maybeStored() && setting.has(Mechanism.BATCH_LOOKED_UP)) {
+                looksUp(state, number, moves);
+            } else if (!leaseRuns(state, number)) {
                 sends(state, number, moves);
             }
         } else {
@@ -58,6 +61,21 @@ final class StoreRules implements Rules {
         if (setting.has(Trait.REFUSALS) && !member.work().maybeStored()) {
             refuses(state, number, moves);
         }
+    }
+
+    private void looksUp(State state, int number, Moves moves) {
+        Member member = state.member(number);
+        Work work = member.work();
+        boolean committed = state.history().positionOf(work.operation()) > 0;
+        Member told = committed
+                ? member.marks(state.history().size()).works(work.answered(Answer.APPLIED, 0))
+                : member.works(Work.store(work.operation(), work.deadline()));
+        moves.add(
+                state.with(number, told),
+                "%s finds that its batch with the %s has %s",
+                Member.name(number),
+                operation(member),
+                committed ? "committed" : "not committed");
     }
 
     /** The others have the partition from A, not long ago. */

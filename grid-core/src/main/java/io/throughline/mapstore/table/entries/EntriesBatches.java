@@ -9,6 +9,7 @@ import io.throughline.mapstore.table.Fingerprint;
 import io.throughline.mapstore.table.RowGuard;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
@@ -123,7 +124,7 @@ final class EntriesBatches implements Table.Batches {
                     written_at = excluded.written_at{new_end}
                 WHERE NOT ({row.live})
                 RETURNING <<row.map, >>row.key)
-            SELECT number FROM batch WHERE CASE
+            SELECT number, %8$s FROM batch WHERE CASE
                 WHEN expected <> %6$s THEN number NOT IN (TABLE deleted UNION ALL TABLE updated)
                 WHEN value IS NOT NULL THEN (<<map, >>key) NOT IN (TABLE inserted)
                 ELSE EXISTS (SELECT FROM {table} AS row WHERE %2$s OFFSET 0) END""";
@@ -271,7 +272,8 @@ final class EntriesBatches implements Table.Batches {
                     layout.value().fromParameter("batch.value"),
                     layout.endValues("batch.ttl", "batch.idle"),
                     Fingerprint.ABSENT,
-                    layout.setOrKeepEnd("batch.ttl", "batch.idle")));
+                    layout.setOrKeepEnd("batch.ttl", "batch.idle"),
+                    SqlTerms.NOTE_LEFT_ALONE));
             conditional = text;
         }
         return withRows(Sql.of(text), rows)

@@ -38,7 +38,8 @@ final class UserBatches implements Table.Batches, ComputedRows {
         this.statements = statements;
         this.conditions = new UserConditions(layout, statements);
         this.readBack = "SELECT key, written, CASE WHEN octet_length(document) <= " + maxValueBytes
-                + " THEN document END FROM ("
+                + " THEN document END, CASE WHEN NOT written THEN "
+                + SqlTerms.note(SqlTerms.literal(SqlTerms.UNWRITTEN)) + " END FROM ("
                 + layout.forKeys(
                         layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document()
                                 + " AS document",
@@ -109,8 +110,9 @@ final class UserBatches implements Table.Batches, ComputedRows {
         return BoundArrays.bind(
                 layout,
                 rows,
-                arrays -> "SELECT * FROM throughline.write_each(%s, %s, %s, %s, %s)"
+                arrays -> "SELECT *, %s FROM throughline.write_each(%s, %s, %s, %s, %s)"
                         .formatted(
+                                SqlTerms.NOTE_LEFT_ALONE,
                                 arrays.texts(row -> statementsOf(row, maxClockSkew)),
                                 arrays.texts(row -> row.address().key().text()),
                                 arrays.documents(),

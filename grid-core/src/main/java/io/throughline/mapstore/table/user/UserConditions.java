@@ -83,7 +83,8 @@ record UserConditions(UserLayout layout, UserStatements statements) {
         return BoundArrays.bind(
                 layout,
                 rows,
-                arrays -> "SELECT number, set_config('throughline.changed', '', true) FROM unnest(" + arrays.keys()
+                arrays -> "SELECT number, set_config('throughline.changed', '', true), " + SqlTerms.NOTE_LEFT_ALONE
+                        + " FROM unnest(" + arrays.keys()
                         + ") WITH ORDINALITY AS batch (key, number) WHERE batch.key::text = ANY ((SELECT " + CHANGED
                         + ")::text[])");
     }

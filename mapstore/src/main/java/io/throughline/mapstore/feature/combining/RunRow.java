@@ -226,6 +226,9 @@ final class RunRow {
         try {
             lanes.await(sent);
             written = true;
+            if (sent.wasLookedUp()) {
+                evict();
+            }
         } catch (BeginAgainException needsSideLane) {
             beginAgain();
         } catch (ThroughlineException failed) {

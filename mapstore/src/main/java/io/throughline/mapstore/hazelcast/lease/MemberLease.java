@@ -99,6 +99,11 @@ public final class MemberLease {
         return clock.millis() < heldUntil;
     }
 
+    /** Returns zero or less if the lease is not held. */
+    public long millisLeft() {
+        return heldUntil - clock.millis();
+    }
+
     /**
      * Waits briefly for a lease that has just run out, and tells whether it is held. A call that waits keeps its place among the others,
      * which a call that is sent again would lose.

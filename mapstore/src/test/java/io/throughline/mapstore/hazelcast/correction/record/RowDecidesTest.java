@@ -71,8 +71,7 @@ class RowDecidesTest {
             CREATE TABLE rows (id text PRIMARY KEY, n integer CHECK (n < 1000000));
             CREATE TABLE records (LIKE rows INCLUDING ALL);
             CREATE FUNCTION end_session() RETURNS trigger SECURITY DEFINER LANGUAGE plpgsql
-                AS 'BEGIN PERFORM nextval(''shop.tries''), pg_terminate_backend(pg_backend_pid()), pg_sleep(60); END';
-            CREATE SEQUENCE tries;
+                AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(60); END';
             CREATE TRIGGER ends AFTER UPDATE ON records FOR EACH ROW WHEN (NEW.n = 7777) EXECUTE FUNCTION end_session();
             CREATE TRIGGER same BEFORE UPDATE ON rows FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()""";
 
@@ -365,13 +364,12 @@ class RowDecidesTest {
     }
 
     @Test
-    void a_write_whose_answer_is_lost_is_not_sent_again() {
+    void a_write_that_always_loses_its_answer_is_given_up() {
         Kind kind = Kind.RECORDS;
         IMap<String, Object> map = withZeros(kind);
         shop.execute(add(kind, 7776));
         assertThatThrownBy(() -> map.executeOnKey(key, new AddOne(kind)))
-                .hasMessageContainingAll("[UNKNOWN", "its answer was lost");
-        assertThat(shop.query("SELECT last_value FROM shop.tries")).containsExactly("1");
+                .hasMessageContainingAll("[UNKNOWN", "lost its connection each time");
     }
 
     @ParameterizedTest
