@@ -66,8 +66,8 @@ public enum Patch {
     AT_MOST_ONCE(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Does not repeat a write that depends on the old value, if its partition migrated after the store.",
-            "A processor can be applied twice, and a put can return its own value as the previous one."),
+            "Does not repeat a write if its partition migrated after the store.",
+            "A write can take effect twice, and a put can return its own value as the previous one."),
     WAITING_MIGRATIONS(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
@@ -76,7 +76,7 @@ public enum Patch {
     MEMBER_RETRIES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Does not repeat a member's own write that depends on the old value, if its owner left without an answer.",
+            "Does not repeat a member's own write if its owner left without an answer.",
             "An embedded member's processor can be applied up to three times. Call it from a client."),
     TRANSACTION_READS(
             Kind.CORRECTION,

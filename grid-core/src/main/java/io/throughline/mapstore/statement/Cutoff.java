@@ -4,6 +4,7 @@ import static io.throughline.mapstore.table.SqlTerms.NOW;
 
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -54,6 +55,10 @@ public record Cutoff(long millis) {
 
     public static Cutoff of(long now, Duration socketTimeout, long bytes) {
         return new Cutoff(now + socketTimeout.toMillis() + bytes / BYTES_A_MILLISECOND);
+    }
+
+    public static long shardMillis(Connection connection) throws SQLException {
+        return Sql.of("SELECT " + NOW).number(connection);
     }
 
     /** Returns the statement that must follow the transaction's writes. */

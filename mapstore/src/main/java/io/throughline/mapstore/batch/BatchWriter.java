@@ -159,6 +159,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         active.begin(connection);
         try {
             lost.settle(connection.jdbc(), rows, writer, guard, migrationRetries);
+            if (lost.isSettled()) {
+                writer.batchNumbers().close(lost.number());
+            }
             return SendResult.SETTLED;
         } catch (NotAllowedException notAllowed) {
             return notAllowed(rows, notAllowed);
@@ -405,8 +408,8 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         if (sent == null) {
             rows.forEach(row -> row.notStored(failure));
         } else {
-            LostBatch lost =
-                    new LostBatch(sent.statement(), sent.stamp(), sent.ticket().number(), failure);
+            LostBatch lost = new LostBatch(
+                    rows, sent.statement(), sent.stamp(), sent.ticket().number(), failure);
             for (PendingWrite row : wanted(rows)) {
                 if (sent.ticket().isListed() && row.row().attempt() == null) {
                     row.lost(lost);

@@ -22,8 +22,15 @@ import java.util.List;
  * {@link CommittedBatches} have the batch's number or never get it. A durable commit on the same connection then proves that no failover
  * can change that answer. Until then, the writes stay {@linkplain Pending#mayBeStored in doubt}, and are neither sent nor passed on to
  * another shard.
+ *
+ * @param all its writes, which may come back to their lane in several groups
  */
-record LostBatch(WriteStatement statement, WriterStamp stamp, long number, SQLException failure) {
+record LostBatch(
+        List<PendingWrite> all, WriteStatement statement, WriterStamp stamp, long number, SQLException failure) {
+
+    boolean isSettled() {
+        return all.stream().noneMatch(write -> write.wanted() && equals(write.lostIn()));
+    }
 
     /**
      * Ends each of these writes of the batch, or frees it for another try.

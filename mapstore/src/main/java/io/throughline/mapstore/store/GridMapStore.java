@@ -54,8 +54,8 @@ import org.slf4j.LoggerFactory;
  * StackingExecutor} tells how a put comes here, and on which thread.
  *
  * <p>Only a partition's owner writes. Where Hazelcast runs without our corrections, it calls the store on backups too (for
- * {@code setTtl} and {@code clear}), and a backup's late delete could undo an acknowledged put. It may also call the store twice for
- * one put when a partition moves, so everything here is idempotent. Thread-safe.
+ * {@code setTtl} and {@code clear}), and a backup's late delete could undo an acknowledged put. It may then also call the store twice
+ * for one put when a partition moves. Thread-safe.
  *
  * <p>Because this is a post-processing store, Hazelcast keeps the object that the store has ended with. For an attempt, that is the plain
  * value from its envelope (docs/internals/write-path.md). For a user's table, it is the row that was read back.

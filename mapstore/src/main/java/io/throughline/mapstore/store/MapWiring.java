@@ -147,10 +147,6 @@ public final class MapWiring {
         return core.config().write().timeout();
     }
 
-    void expectRepetition(int partition) {
-        core.migrationRetries().expect(partition);
-    }
-
     Duration readTimeout() {
         return core.config().read().timeout();
     }

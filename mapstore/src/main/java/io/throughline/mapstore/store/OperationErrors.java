@@ -25,11 +25,6 @@ record OperationErrors(MapWiring map, Refusals refusals) implements StoreErrors 
                         null));
     }
 
-    @Override
-    public void expectRepetition(int partition) {
-        map.expectRepetition(partition);
-    }
-
     private RowOperation rowOperation(Call call, String key) {
         Verb write = call.removes() ? Verb.REMOVE : Verb.PUT;
         int partition = call.partition();

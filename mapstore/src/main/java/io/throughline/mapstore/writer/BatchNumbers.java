@@ -17,7 +17,7 @@ public final class BatchNumbers {
         return next++;
     }
 
-    /** The batch has had its answer. */
+    /** The batch has had its answer, or was looked up. */
     public synchronized void close(long number) {
         open.remove(number);
     }

@@ -3,9 +3,9 @@ package io.throughline.mapstore.writer;
 import java.time.Duration;
 
 /**
- * Of which partitions a store may come that has been done before: Hazelcast runs again what was under way when a partition moved, at its
- * new owner, or at the old one if it stayed after all. Who can't do such a store must not say that nothing was stored.
- * Thread-safe.
+ * Knows the partitions in which a store may be a second run, whose failure must not be called refused. Hazelcast repeats what was under way
+ * when a partition moved, at its new owner, or at the old one if it stayed after all. {@code AtMostOnce} prevents that after the store, but
+ * a member may lack that patch, and one of 0.5.0 still lets a set be repeated. Thread-safe.
  */
 public final class MigrationRetries {
 

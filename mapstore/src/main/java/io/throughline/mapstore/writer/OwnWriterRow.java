@@ -3,6 +3,7 @@ package io.throughline.mapstore.writer;
 import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.CommittedBatches;
+import io.throughline.mapstore.statement.Cutoff;
 import io.throughline.mapstore.statement.Receipts;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
@@ -152,7 +153,7 @@ final class OwnWriterRow {
     }
 
     private void readClock(Connection connection) throws SQLException {
-        long millis = WriterSql.now(connection);
+        long millis = Cutoff.shardMillis(connection);
         clockOrigin = millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 

@@ -1,8 +1,6 @@
 package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.statement.WriterRow;
-import io.throughline.mapstore.table.Sql;
-import io.throughline.mapstore.table.SqlTerms;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -113,11 +111,6 @@ final class WriterSql {
                 return row.next() ? new WriterRow(row.getLong(1), row.getBoolean(2)) : WriterRow.MISSING;
             }
         }
-    }
-
-    /** Returns the shard's time in milliseconds. */
-    static long now(Connection connection) throws SQLException {
-        return Sql.of("SELECT " + SqlTerms.NOW).number(connection);
     }
 
     /** Whether the member has made its row itself, be it fenced by now. */

@@ -176,32 +176,6 @@ class HandedOverTest {
         return grid.member(0).getPartitionService().getPartition(key).getPartitionId();
     }
 
-    /** As when a backup is made: what was at the shard then is run again, by the same owner. */
-    @Test
-    void what_is_not_stored_after_it_stood_still_for_a_backup_is_unknown(GridDatabase database) throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, HandedOverTest::patient)) {
-            String key = grid.keyOn(grid.member(0), SHARD);
-            grid.kv().set(key, "before");
-            PartitionStateManager partitions = partitionsOf(grid.member(0));
-            int partition = partitionOf(grid, key);
-            CompletableFuture<Void> put;
-            try (HeldRow held = HeldRow.of(database, SHARD, key)) {
-                put = grid.kv().setAsync(key, "stored").toCompletableFuture();
-                await().until(() -> !database.query(
-                                SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
-                        .isEmpty());
-                assertThat(partitions.trySetMigratingFlag(partition)).isTrue();
-                held.letGo();
-            }
-            await().until(() -> database.query(SHARD, "SELECT value FROM kv.entries WHERE key = '" + key + "'")
-                    .contains("stored"));
-            database.execute(SHARD, "ALTER TABLE kv.entries ADD CHECK (value <> 'stored') NOT VALID");
-            partitions.clearMigratingFlag(partition);
-
-            assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN DATABASE_REFUSED]");
-        }
-    }
-
     private static void theFirstGivesItsPartitionsUp(EmbeddedGrid grid) {
         grid.member(0).getCluster().demoteLocalDataMember();
         await().until(() -> grid.keysOf(grid.member(0), "key-").isEmpty());

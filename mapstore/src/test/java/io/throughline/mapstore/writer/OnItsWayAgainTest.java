@@ -15,6 +15,7 @@ import com.hazelcast.internal.partition.InternalPartitionService;
 import com.hazelcast.version.MemberVersion;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
@@ -50,6 +51,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +73,7 @@ class OnItsWayAgainTest {
     private final UUID self = UUID.randomUUID();
     private final UUID earlierOwner = UUID.randomUUID();
     private final AtomicBoolean movesABackup = new AtomicBoolean();
+    private volatile LongSupplier leaseLeft = () -> Long.MAX_VALUE;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Ownership ownership = new Ownership(new MemberPartitions(answering(
             InternalPartitionService.class,
@@ -77,16 +81,18 @@ class OnItsWayAgainTest {
                     method.getName().equals("getInternalPartitions") ? new InternalPartition[0] : partition())));
     private final ShardWriter writer = new ShardWriter(
             FixedRoutes.ofOneShard(),
-            new Membership(hazelcast(), 1, () -> Long.MAX_VALUE),
+            new Membership(hazelcast(), 1, () -> leaseLeft.getAsLong()),
             ownership,
             Duration.ZERO,
             shard -> {});
+    private GridDatabase database;
     private DataSource primary;
     private ShardPool pool;
     private ShardLanes lanes;
 
     @BeforeEach
-    void start(GridDatabase database) throws Exception {
+    void start(GridDatabase gridDatabase) throws Exception {
+        database = gridDatabase;
         GridConfig config = database.config();
         SchemaMigration.migrate(config);
         ShardConnections connections = new ShardConnections(
@@ -119,6 +125,20 @@ class OnItsWayAgainTest {
     void end() {
         lanes.close();
         pool.close();
+    }
+
+    /** The lease ends whenever the member has just looked at it, as if the member paused there. */
+    @Test
+    void a_batch_that_arrives_after_its_members_lease_writes_nothing() {
+        movesABackup.set(false);
+        AtomicLong looks = new AtomicLong();
+        leaseLeft = () -> looks.getAndIncrement() % 2 == 0 ? 1 : -1_000;
+        PendingWrite write = write(Duration.ofSeconds(1));
+        lanes.submit(write);
+
+        assertThatThrownBy(write::await).isInstanceOf(ThroughlineException.class);
+
+        assertThat(database.query("shard-1", "SELECT key FROM kv.entries")).isEmpty();
     }
 
     @Test

@@ -35,7 +35,7 @@ enum Bounds {
     HAND_OVER_AND_REFUSALS(
             1,
             Scenario.of(Budget.NONE.withHandOvers(1), client(PLAIN_PUT), client(PLAIN_PUT, PLAIN_GET))
-                    .with(Trait.REFUSALS)),
+                    .with(Trait.REFUSALS, Trait.EARLIER_OWNER)),
     KILLED_OWNER_AND_REFUSALS(
             1,
             Scenario.of(Budget.NONE.withKills(1), client(PLAIN_PUT), client(PLAIN_PUT, PLAIN_GET))
@@ -154,7 +154,7 @@ enum Bounds {
             case FENCE_WAITS, BACKUP_ACKNOWLEDGES -> KILLED_OWNER;
             case WRITER_FENCED, MEMORY_BOUND -> STALLED_OWNER;
             case EVICTION_NEEDS_MAJORITY -> FALLBACK_FROM_A_STALLED_OWNER;
-            case EPOCH_AT_HAND_OVER -> HAND_OVER;
+            case EPOCH_AT_HAND_OVER, NOT_RUN_AGAIN -> HAND_OVER;
             case EPOCH_OF_EVERYONE -> HANDED_ON;
             case EPOCH_BEFORE_RESEND -> LOST_ANSWER;
             case BATCH_LOOKED_UP -> LOST_ANSWER_BESIDE_A_REMOVE;

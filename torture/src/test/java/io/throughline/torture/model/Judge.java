@@ -32,7 +32,7 @@ final class Judge {
         if (fate.told() == Told.REFUSED) {
             return broken(after, Property.REFUSED_IS_NEVER_STORED);
         }
-        boolean once = operation.resilient() || state.owner() == Member.A;
+        boolean once = operation.resilient() || !setting.has(Trait.EARLIER_OWNER);
         if (once && state.history().positionOf(operation.number()) > 0) {
             return broken(after, Property.ONCE);
         }

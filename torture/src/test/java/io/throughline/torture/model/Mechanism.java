@@ -28,6 +28,7 @@ enum Mechanism {
     EVICTED_AFTERWARDS("the entry is evicted after the direct write, not before it"),
     EVICTION_NEEDS_MAJORITY("a removed member does not confirm an eviction"),
     REPEATED_NOT_KEPT("a member does not keep the value of an attempt that the row had taken before"),
+    NOT_RUN_AGAIN("a stored write whose partition has moved fails as unknown"),
     SECOND_RUN_UNKNOWN("what a new owner can't store is unknown, as the one before it may have stored it");
 
     private final String words;

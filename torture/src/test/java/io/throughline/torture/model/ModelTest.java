@@ -46,7 +46,7 @@ class ModelTest {
                 .isEqualTo(1);
     }
 
-    /** What the search found, and nothing prevents: docs/internals/races.md. */
+    /** This is why a member neither sends an attempt again nor lets Hazelcast run it twice, as members of 0.5.0 did. */
     @Test
     void an_attempt_that_hazelcast_runs_twice_is_taken_twice_if_the_row_has_forgotten_it_before_its_deadline() {
         Scenario scenario = Bounds.SECOND_RUN.scenario().with(Trait.FORGOTTEN_ATTEMPTS);

@@ -4,7 +4,7 @@ package io.throughline.torture.model;
 public enum Property {
     READ_YOUR_WRITES("a read finds nothing older than what was acknowledged before it began"),
     NOTHING_LATE("what was acknowledged is never overwritten by something older"),
-    ONCE("an operation with an id takes effect once: nothing in between is undone"),
+    ONCE("a write takes effect once: nothing in between is undone"),
     REFUSED_IS_NEVER_STORED("what was refused is never stored"),
     DURABLE("what is acknowledged is on the row"),
     BOUNDED_STALENESS("no read returns a value that was replaced more than one time to live earlier"),

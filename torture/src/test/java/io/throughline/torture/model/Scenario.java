@@ -21,8 +21,10 @@ record Scenario(
     enum Trait {
         /** Refills come from a standby. */
         STANDBY_REFILLS,
-        /** A row may take an attempt again that it has forgotten, before its deadline: docs/internals/races.md. */
+        /** A row may take an attempt again that it has forgotten, before its deadline. That takes a member of 0.5.0. */
         FORGOTTEN_ATTEMPTS,
+        /** The previous owner is of 0.5.0, and lets Hazelcast run a stored put again. */
+        EARLIER_OWNER,
         /** A member may refuse what it has not sent. */
         REFUSALS,
         /** A member that wakes serves what it has, before it hears that it was removed: docs/internals/races.md. */

@@ -94,7 +94,7 @@ final class ShardRules implements Rules {
         if (attempted.outcome() == AttemptOutcome.APPLIED
                 && batch.deadline() >= rest.now()
                 && forgotten(rest, operation)) {
-            return; // Left out: docs/internals/races.md.
+            return; // Left out, because only a member of 0.5.0 lets Hazelcast run an attempt twice.
         }
         State judged = attempted.outcome() == AttemptOutcome.APPLIED
                 ? judge.takesEffect(changed, operation, batch.member(), batch.deadline())

@@ -201,7 +201,13 @@ final class StoreRules implements Rules {
     private void written(State state, int number, Moves moves) {
         Member member = state.member(number);
         Operation operation = operation(member);
-        if (!member.owner()) {
+        if (!member.owner() && setting.has(Mechanism.NOT_RUN_AGAIN) && !setting.has(Trait.EARLIER_OWNER)) {
+            moves.add(
+                    answers.failed(free(state, number), operation),
+                    "%s has stored the %s, but the partition has moved: an error",
+                    Member.name(number),
+                    operation);
+        } else if (!member.owner()) {
             Work work = member.work();
             moves.add(
                     free(state, number).plus(new Request(work.operation(), state.owner(), work.deadline())),

@@ -1,7 +1,6 @@
 package io.throughline.mapstore.feature.combining;
 
 import com.hazelcast.core.EntryEventType;
-import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
@@ -18,7 +17,6 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.record.Record;
-import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.exception.RetryableHazelcastException;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
@@ -32,7 +30,6 @@ import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.ResumableStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
-import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.Refusals;
 import java.util.List;
@@ -283,10 +280,6 @@ final class QueuedCall {
         if (!row.isWritten()) {
             return error;
         }
-        if (isRepeated(error)) {
-            StoreErrors.of(operation).expectRepetition(operation.getPartitionId());
-            return error;
-        }
         row.evict();
         return refusals.answer(row.operation()
                 .unknown(
@@ -295,15 +288,5 @@ final class QueuedCall {
                                 + error.getClass().getSimpleName() + ")",
                         "Read the key to see what became of it.",
                         null));
-    }
-
-    /**
-     * Hazelcast may repeat a set at the new owner, like any set whose partition moves after its store. A put would return a wrong old value. A
-     * processor would apply twice, and so would an attempt whose id the row does not remember.
-     */
-    private boolean isRepeated(Object error) {
-        return operation instanceof SetOperation
-                && attempt == null
-                && (error instanceof RetryableException || error instanceof HazelcastInstanceNotActiveException);
     }
 }

@@ -15,7 +15,6 @@ import com.hazelcast.client.impl.protocol.task.map.MapReplaceAllMessageTask;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.util.ExceptionUtil;
-import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.operation.ClearOperation;
 import com.hazelcast.map.impl.operation.ClearOperationFactory;
 import com.hazelcast.map.impl.operation.PutAllPartitionAwareOperationFactory;
@@ -104,8 +103,7 @@ final class PartitionCalls implements ClientMessages.Link {
         boolean puts = plain instanceof PutAllPartitionAwareOperationFactory;
         boolean clears = plain instanceof ClearOperationFactory
                 || (plain instanceof BinaryOperationFactory && plain.createOperation() instanceof ClearOperation);
-        boolean idempotent = puts || clears || processor instanceof EntryRemovingProcessor;
-        boolean writes = idempotent || (processor != null && !(processor instanceof ReadOnly));
+        boolean writes = puts || clears || (processor != null && !(processor instanceof ReadOnly));
         // Hazelcast refuses such a call on a partition thread.
         if (!writes || !writable.test(map) || Thread.currentThread() instanceof PartitionOperationThread) {
             return null;
@@ -116,11 +114,11 @@ final class PartitionCalls implements ClientMessages.Link {
                         .boxed()
                         .toList();
         if (puts && PUT_ALL.get() != null) {
-            return PUT_ALL.get().send(factory, partitions, true);
+            return PUT_ALL.get().send(factory, partitions);
         }
         PartitionWrite write = new PartitionWrite(engine, map);
         CompletableFuture<Map<Integer, Object>> result = new CompletableFuture<>();
-        endWith(write.send(factory, partitions, idempotent), write, result);
+        endWith(write.send(factory, partitions), write, result);
         return result;
     }
 

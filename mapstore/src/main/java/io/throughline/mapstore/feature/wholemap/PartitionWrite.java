@@ -54,14 +54,9 @@ final class PartitionWrite {
         this.executor = engine.getExecutionService().getExecutor(ExecutionService.ASYNC_EXECUTOR);
     }
 
-    /**
-     * Returns the answers when all partitions have ended. Their failures are left to {@link #end}.
-     *
-     * @param idempotent whether an operation may be repeated after it has stored its keys
-     */
-    CompletableFuture<Map<Integer, Object>> send(
-            OperationFactory factory, Collection<Integer> partitions, boolean idempotent) {
-        return new Round(factory, idempotent, 1).send(partitions).thenApply(ended -> answers);
+    /** Returns the answers when all partitions have ended. Their failures are left to {@link #end}. */
+    CompletableFuture<Map<Integer, Object>> send(OperationFactory factory, Collection<Integer> partitions) {
+        return new Round(factory, 1).send(partitions).thenApply(ended -> answers);
     }
 
     /** Throws the error of the whole call, if a partition has failed. */
@@ -92,12 +87,10 @@ final class PartitionWrite {
     private final class Round {
 
         private final OperationFactory factory;
-        private final boolean idempotent;
         private final int number;
 
-        Round(OperationFactory factory, boolean idempotent, int number) {
+        Round(OperationFactory factory, int number) {
             this.factory = factory;
-            this.idempotent = idempotent;
             this.number = number;
         }
 
@@ -139,7 +132,7 @@ final class PartitionWrite {
                     .thenComposeAsync(this::repeat, Runnable::run);
         }
 
-        /** An owner never answers with a temporary error once it has stored a processor's results ({@code AtMostOnce}). */
+        /** An owner never answers with a temporary error once it has stored a write ({@code AtMostOnce}). */
         private boolean mayRepeat(Throwable failure, boolean ownerAnswered) {
             if (number == TRIES || !engine.isRunning()) {
                 return false;
@@ -149,7 +142,7 @@ final class PartitionWrite {
                 // But their answers are still held, and the owner would count the rest as a new call.
                 return number == 1 && !String.valueOf(failure.getMessage()).contains(HeapLimits.ASK_FOR_LESS);
             }
-            return isTemporary(failure) && (idempotent || ownerAnswered || !(failure instanceof MemberLeftException));
+            return isTemporary(failure) && (ownerAnswered || !(failure instanceof MemberLeftException));
         }
 
         private CompletableFuture<Void> repeat(List<Integer> partitions) {
@@ -160,7 +153,7 @@ final class PartitionWrite {
             // The member's own pools would drop the task when it shuts down, and the caller would wait for ever.
             return CompletableFuture.supplyAsync(
                             () -> partitions, CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS))
-                    .thenCompose(new Round(factory, idempotent, number + 1)::send);
+                    .thenCompose(new Round(factory, number + 1)::send);
         }
     }
 }

@@ -31,9 +31,6 @@ public interface StoreErrors {
     /** Also evicts the key at its new owner, whose memory may be older than the row. */
     HazelcastException movedAfterStore(Call call, Object key);
 
-    /** Says that Hazelcast will repeat a write that may be stored, so the failure of that second run must not be called refused. */
-    void expectRepetition(int partition);
-
     static StoreErrors of(MapOperation operation) {
         return ((Source) operation
                         .getMapContainer()

@@ -285,17 +285,17 @@ class CombiningTest {
     }
 
     @Test
-    void only_a_set_is_repeated_when_the_partition_moves_after_the_commit() throws Exception {
+    void no_write_is_repeated_when_the_partition_moves_after_the_commit() throws Exception {
         afterTheCommit(
                 () -> List.of(append("a"), append("b"), set(neighbour, "n"), put("p"), append("c")),
                 () -> Partitions.markMigrating(owner, key));
         Partitions.clearMigrating(owner, key);
 
         String unknown = "[UNKNOWN PARTITION_MOVED]";
-        assertThat(answers()).containsExactly(unknown, unknown, "null", unknown, unknown);
+        assertThat(answers()).containsExactly(unknown, unknown, unknown, unknown, unknown);
         assertThat(PROCESSED).hasValue(3);
         await().until(() -> "pc".equals(kv.get(key)));
-        assertThat(kv.get(neighbour)).isEqualTo("n");
+        await().until(() -> "n".equals(kv.get(neighbour)));
     }
 
     @Test

@@ -10,9 +10,8 @@ record Answer(Call call, Outcome outcome, String shown) {
         REPEATED
     }
 
-    /** Even without combining, a put that Hazelcast repeats may take effect twice. */
     boolean mayTakeEffect() {
-        return call.writes() && (outcome == Outcome.UNKNOWN || (outcome == Outcome.REPEATED && !call.isProcessor()));
+        return call.writes() && outcome == Outcome.UNKNOWN;
     }
 
     @Override

@@ -35,10 +35,8 @@ enum Mechanism {
     EVICTION_AFTER_TURNING_AWAY(Property.MEMORY_FOLLOWS_ROW, Fault.REJECTION),
     /** A get is repeated if the write before it was turned away. */
     GET_NEEDS_FINISHED_WRITE(Property.ONE_AT_A_TIME, Fault.REJECTION),
-    /** A stored processor is not repeated. */
-    PROCESSOR_NOT_REPEATED(Property.PROCESSED_ONCE, Fault.MIGRATION),
-    /** A member expects a stored put to be repeated, and does not report the repetition as refused. */
-    REPETITION_EXPECTED(Property.REFUSED_IS_NEVER_STORED, Fault.MIGRATION, Fault.REFUSAL),
+    /** A stored write is not repeated. */
+    STORED_IS_NOT_REPEATED(Property.PROCESSED_ONCE, Fault.MIGRATION),
     /** Each batch that skips values reads the catalog, so that a new trigger misses no value. */
     CATALOG_READ_FOR_EACH_BATCH(Property.EVERY_VALUE_SEEN, Fault.NEW_TRIGGER),
     /** The time to live counts from before the commit, because a fallback may have replaced the value since. */
@@ -60,7 +58,7 @@ enum Mechanism {
 
     /** Returns how many calls are enough for a counterexample. */
     int calls() {
-        return this == GET_KEEPS_INPUT ? 3 : 2;
+        return this == GET_KEEPS_INPUT ? 4 : 2;
     }
 
     Set<Fault> faults() {

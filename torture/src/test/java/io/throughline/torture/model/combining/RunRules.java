@@ -69,10 +69,6 @@ record RunRules(Design design, BiConsumer<String, State> steps) {
     }
 
     private void refuse(State state, boolean skips) {
-        if (state.is(Flag.REPETITION_EXPECTED)) {
-            steps.accept("The run's row is refused soon after a migration", unknown(state));
-            return;
-        }
         steps.accept("The shard takes no writes", in(state, Phase.REFUSED));
         boolean singly = skips && design.has(Mechanism.SINGLY_AFTER_REFUSAL);
         steps.accept(

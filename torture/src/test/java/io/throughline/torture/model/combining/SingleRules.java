@@ -43,20 +43,14 @@ record SingleRules(Design design, BiConsumer<String, State> steps) {
         State stored = state.store(call, input);
         steps.accept("A single store commits", stored.finish(call, input));
         if (design.allows(Fault.REFUSAL)) {
-            steps.accept(
-                    "A single store is refused",
-                    state.is(Flag.REPETITION_EXPECTED) ? unknown(state, call) : state.fail(call, Outcome.REFUSED));
+            steps.accept("A single store is refused", state.fail(call, Outcome.REFUSED));
         }
         if (design.allows(Fault.LOST_ANSWER)) {
             steps.accept("A single store is lost", unknown(state, call));
             steps.accept("A single store commits, and its answer is lost", unknown(stored, call));
         }
         if (turnsAway(call).contains(Outcome.REPEATED)) {
-            steps.accept(
-                    "The partition moves after a single store",
-                    call.isProcessor()
-                            ? unknown(stored, call)
-                            : stored.with(Flag.REPETITION_EXPECTED, true).fail(call, Outcome.REPEATED));
+            steps.accept("The partition moves after a single store", unknown(stored, call));
         }
         if (design.allows(Fault.CRASH)) {
             steps.accept("The owner dies after a single store", crash(stored.fail(call, Outcome.UNKNOWN)));

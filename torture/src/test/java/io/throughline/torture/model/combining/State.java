@@ -31,7 +31,6 @@ record State(
     enum Flag {
         STARTED,
         EVICTION_QUEUED,
-        REPETITION_EXPECTED,
         WATCHED,
         CRASHED
     }

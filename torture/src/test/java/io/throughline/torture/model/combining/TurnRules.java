@@ -5,7 +5,6 @@ import io.throughline.torture.model.combining.Answer.Outcome;
 import io.throughline.torture.model.combining.Call.Kind;
 import io.throughline.torture.model.combining.Run.Decision;
 import io.throughline.torture.model.combining.Run.Phase;
-import io.throughline.torture.model.combining.State.Flag;
 import java.util.function.BiConsumer;
 
 /** How the next call of a run takes its turn. In the product, {@code QueuedCall} does that. */
@@ -73,9 +72,8 @@ record TurnRules(Design design, BiConsumer<String, State> steps, SingleRules sin
         if (!call.writes() || !run.isWritten()) {
             return state.fail(call, hazelcasts);
         }
-        if (hazelcasts == Outcome.REPEATED && !(call.isProcessor() && design.has(Mechanism.PROCESSOR_NOT_REPEATED))) {
-            return (design.has(Mechanism.REPETITION_EXPECTED) ? state.with(Flag.REPETITION_EXPECTED, true) : state)
-                    .fail(call, hazelcasts);
+        if (hazelcasts == Outcome.REPEATED && !design.has(Mechanism.STORED_IS_NOT_REPEATED)) {
+            return state.fail(call, hazelcasts);
         }
         return (design.has(Mechanism.EVICTION_AFTER_TURNING_AWAY) ? state.evictLater() : state)
                 .fail(call, design.has(Mechanism.STORED_IS_NOT_REFUSED) ? Outcome.UNKNOWN : hazelcasts);

@@ -3,7 +3,7 @@
  *
  * <p>It tries every sequence of sets, puts, processors, gets, invalid sets and deletes, and every way to divide it into runs. The entry may
  * leave memory between any two steps. Every search runs with and without combining, against the same properties. A write with an unknown
- * outcome may take effect at any place or never, and a set that Hazelcast repeats may take effect twice.
+ * outcome may take effect at any place or never.
  *
  * <p>{@code AttemptsModel} has three resilient puts, and a row that remembers two ids. One delivery may be repeated.
  *

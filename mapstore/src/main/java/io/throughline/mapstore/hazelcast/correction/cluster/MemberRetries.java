@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * member passes on for a client.
  *
  * <p>When a call's target leaves, Hazelcast 5.7.0 sends the call to the next owner, once for each sign of that departure ({@code
- * InvocationMonitor}). Its {@code hazelcast.operation.fail.on.indeterminate.state} is no remedy. It also fails sets, calls that were never
+ * InvocationMonitor}). Its {@code hazelcast.operation.fail.on.indeterminate.state} is no remedy. It also fails calls that were never
  * sent, and each write whose backup has left.
  *
  * <p><b>Invariant.</b> A call that must not run twice is sent again only if its last try was not sent, or was turned away. An owner turns

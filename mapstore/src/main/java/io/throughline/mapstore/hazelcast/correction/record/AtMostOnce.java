@@ -5,25 +5,26 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
-import com.hazelcast.map.impl.EntryRemovingProcessor;
+import com.hazelcast.map.impl.operation.BasePutOperation;
 import com.hazelcast.map.impl.operation.BaseRemoveOperation;
+import com.hazelcast.map.impl.operation.ClearOperation;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MultipleEntryOperation;
-import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
-import com.hazelcast.map.impl.operation.PutOperation;
-import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
-import com.hazelcast.map.impl.operation.ReplaceOperation;
+import com.hazelcast.map.impl.operation.PutAllOperation;
+import com.hazelcast.map.impl.operation.PutTransientOperation;
+import com.hazelcast.map.impl.operation.SetTtlOperation;
+import com.hazelcast.map.impl.operation.steps.ClearOpSteps;
 import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PartitionWideEntryOpSteps;
+import com.hazelcast.map.impl.operation.steps.PutAllOpSteps;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
-import com.hazelcast.map.impl.tx.TxnDeleteOperation;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
@@ -33,23 +34,26 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import java.lang.invoke.VarHandle;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Hazelcast from repeating an operation whose result, answer or event depends on the value it found, once it is stored.
+ * Keeps Hazelcast from repeating a write once it is stored.
  *
  * <p>If a migration has stopped waiting for the store ({@link WaitingPartition}), Hazelcast 5.7.0 fails the next step and sends the operation
- * to the new owner. That is harmless for a set. But a processor that adds one would add two, a put could return its own value as the
- * previous one, and a removal would report that the key was absent. The caller gets an unknown outcome instead.
+ * to the new owner. A processor that adds one would then add two, and even a set would undo what a resilient client or SQL has
+ * written since its first run. The caller gets an unknown outcome instead.
  */
 public final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Operation> {
 
     /** The store of several keys can fail after some of them are stored, so it counts from its beginning. */
     private static final Set<IMapOpStep> AFTER_THE_STORE = Set.of(
             PutOpSteps.ON_STORE,
+            PutAllOpSteps.PROCESS,
+            ClearOpSteps.ON_CLEAR,
             RemoveOpSteps.ON_DELETE,
             RemoveIfSameOpSteps.ON_DELETE,
             EntryOpSteps.ON_STORE,
@@ -84,26 +88,22 @@ public final class AtMostOnce implements RoutedStep.Route, OperationResponseHand
             if (!(any instanceof MapOperation operation)) {
                 return false;
             }
-            boolean once = dependsOnOldValue(operation);
+            boolean once = putsOrRemoves(operation)
+                    || operation instanceof PutAllOperation
+                    || operation instanceof SetTtlOperation;
             if (operation instanceof EntryOperation process) {
                 once = !((Object) ofOneKey.get(process) instanceof ReadOnly);
             } else if (operation instanceof MultipleEntryOperation process) {
-                Object processor = ofKeys.get(process);
-                once = !(processor instanceof ReadOnly
-                        || processor instanceof ClearKeys
-                        || processor instanceof EntryRemovingProcessor);
+                once = !((Object) ofKeys.get(process) instanceof ReadOnly);
             }
             return once && maps.test(operation.getName());
         };
     }
 
-    /** Tells that of the writes without an entry processor. */
-    static boolean dependsOnOldValue(MapOperation operation) {
-        return operation instanceof PutOperation
-                || operation instanceof PutIfAbsentOperation
-                || operation instanceof ReplaceOperation
-                || operation instanceof ReplaceIfSameOperation
-                || (operation instanceof BaseRemoveOperation && !(operation instanceof TxnDeleteOperation));
+    /** Tells whether an operation writes one key without an entry processor. */
+    static boolean putsOrRemoves(MapOperation operation) {
+        return (operation instanceof BasePutOperation && !(operation instanceof PutTransientOperation))
+                || operation instanceof BaseRemoveOperation;
     }
 
     /** Must be called before the operation's first step, as {@link Backups#sending}. */
@@ -111,6 +111,12 @@ public final class AtMostOnce implements RoutedStep.Route, OperationResponseHand
         AtMostOnce once = new AtMostOnce(state);
         state.getOperation().setOperationResponseHandler(once);
         return once;
+    }
+
+    /** Returns a route that watches the steps of another one. It must be called as early as {@link #of}. */
+    static RoutedStep.Route around(RoutedStep.Route route, State state) {
+        AtMostOnce once = of(state);
+        return step -> route.inPlaceOf(once.inPlaceOf(step));
     }
 
     /** Hazelcast asks for the step after a store only if the store has succeeded. */
@@ -135,9 +141,19 @@ public final class AtMostOnce implements RoutedStep.Route, OperationResponseHand
     private @Nullable HazelcastException unknownOutcome() {
         StoreArguments arguments = StoreArguments.of(operation.getMapContainer());
         HazelcastException error = null;
-        for (Data key : state.getKey() == null ? Corrections.changedKeys(state) : List.of(state.getKey())) {
+        for (Data key : storedKeys()) {
             error = StoreErrors.of(operation).movedAfterStore(StoreErrors.Call.of(operation), arguments.key(key));
         }
         return error;
+    }
+
+    private Collection<Data> storedKeys() {
+        if (operation instanceof PutAllOperation) {
+            return Corrections.keysOfEntries(state);
+        }
+        if (operation instanceof ClearOperation || state.getEntryProcessor() instanceof ClearKeys) {
+            return state.getKeys();
+        }
+        return state.getKey() == null ? Corrections.changedKeys(state) : List.of(state.getKey());
     }
 }

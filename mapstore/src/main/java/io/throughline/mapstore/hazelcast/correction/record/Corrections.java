@@ -1,7 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.operation.ClearOperation;
 import com.hazelcast.map.impl.operation.DeleteOperation;
 import com.hazelcast.map.impl.operation.EntryOperation;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For a map with a store, Hazelcast 5.7.0 splits each operation into steps and runs the operations of one partition from a queue.
  * Its steps assume that nothing happens between them, and that memory holds the whole map. Neither is true here: entries expire and
  * locks are taken while a step waits for its shard, and owner and backups hold different keys. docs/internals/upgrading-hazelcast.md goes through
- * every operation. Gets and sets need no correction, and run Hazelcast's steps as they are.
+ * every operation. Gets need no correction, and run Hazelcast's steps as they are.
  *
  * <p>Everything here runs on the partition thread.
  */
@@ -88,40 +87,38 @@ final class Corrections {
             return step -> copies.inPlaceOf(once.inPlaceOf(step));
         }
         if (operation instanceof PutAllOperation) {
-            return copying(state, Corrections::keysOfEntries, OverwrittenValues.of(state));
+            return copying(state, Corrections::keysOfEntries, AtMostOnce.around(OverwrittenValues.of(state), state));
         }
-        if (AtMostOnce.dependsOnOldValue(operation)) {
+        if (operation instanceof TxnSetOperation || operation instanceof TxnDeleteOperation) {
+            return AtMostOnce.around(
+                    GridRecordStore.of(state).transactionLocks().routeOfCommit(state), state);
+        }
+        if (AtMostOnce.putsOrRemoves(operation)) {
             return AtMostOnce.of(state);
         }
         if (operation instanceof EntryOperation) {
             return copying(state, Corrections::keyIfChanged, AtMostOnce.of(state));
         }
         if (state.getEntryProcessor() instanceof ClearKeys) {
-            return copying(state, Clearing::keys, Clearing::inPlaceOf);
+            return copying(state, Clearing::keys, AtMostOnce.around(Clearing::inPlaceOf, state));
         }
         if (operation instanceof MultipleEntryOperation || operation instanceof PartitionWideEntryOperation) {
-            Route once =
-                    state.getEntryProcessor() instanceof EntryRemovingProcessor ? step -> step : AtMostOnce.of(state);
-            Route held = new HeldValues();
-            return copying(state, Corrections::changedKeys, step -> held.inPlaceOf(once.inPlaceOf(step)));
+            return copying(state, Corrections::changedKeys, AtMostOnce.around(new HeldValues(), state));
         }
         if (operation instanceof SetTtlOperation) {
-            return copying(state, end -> List.of(end.getKey()), Corrections::stepOfSetTtl);
+            return copying(state, end -> List.of(end.getKey()), AtMostOnce.around(Corrections::stepOfSetTtl, state));
         }
         if (operation instanceof LocalOperation local) {
             return copying(state, end -> local.keys(), step -> step);
         }
         if (operation instanceof ClearOperation) {
-            return Backups.sending(state, Backups::ofOperation, step -> step);
+            return Backups.sending(state, Backups::ofOperation, AtMostOnce.of(state));
         }
         if (operation instanceof MergeOperation) {
             return step -> RoutedStep.step(Corrections::refuseMerge, null);
         }
         if (operation instanceof TxnLockAndGetOperation) {
             return GridRecordStore.of(state).transactionLocks().routeOfLock(state);
-        }
-        if (operation instanceof TxnSetOperation || operation instanceof TxnDeleteOperation) {
-            return GridRecordStore.of(state).transactionLocks().routeOfCommit(state);
         }
         return null;
     }
@@ -162,7 +159,7 @@ final class Corrections {
         state.getOperation().invalidateNearCache(state.getKey());
     }
 
-    private static List<Data> keysOfEntries(State state) {
+    static List<Data> keysOfEntries(State state) {
         return state.getMapEntries().entries().stream().map(Map.Entry::getKey).toList();
     }
 

@@ -27,7 +27,6 @@ import com.hazelcast.spi.impl.operationservice.WaitNotifyKey;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
-import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>On arrival the key is reserved with a local lock. A local lock does not move with its partition, so an operation that is sent
  *       again to a new owner doesn't lock twice.
  *   <li>The reservation becomes the transaction's lock in the step that answers. If the operation fails instead, nothing stays locked.
- *   <li>A commit unlocks when it has ended, and not before its store as in Hazelcast. One that will be sent again keeps the lock.
+ *   <li>A commit unlocks when it has ended, and not before its store as in Hazelcast. One that meets a migration keeps the lock, which
+ *       moves with the partition. It is sent again if it has stored nothing, and otherwise {@code Commits} unlocks at the new owner.
  *   <li>Whoever waits for the key is woken at each of these ends, and joins the queue.
  * </ol>
  *
@@ -150,7 +150,7 @@ final class TransactionLocks {
     }
 
     /** Hazelcast also sends a commit again whose call timed out before its first step, which leaves no exception. */
-    private boolean isSentAgain(State ended) {
+    private boolean keepsLock(State ended) {
         return ended.getThrowable() == null ? !commitBegan : ended.getThrowable() instanceof RetryableException;
     }
 
@@ -163,11 +163,7 @@ final class TransactionLocks {
         boolean isCommit = false;
         if (commit != null && commit.getOperation() == operation) {
             isCommit = true;
-            holder = isSentAgain(commit) ? null : commit;
-            if (holder == null && commitBegan && TransactionRows.concern(commit)) {
-                // The second run would take the first one's write for another program's.
-                StoreErrors.of(operation).expectRepetition(operation.getPartitionId());
-            }
+            holder = keepsLock(commit) ? null : commit;
             commit = null;
         }
         if (holder != null) {

@@ -19,11 +19,13 @@ import com.hazelcast.transaction.impl.Transaction;
 import com.hazelcast.transaction.impl.TransactionLog;
 import com.hazelcast.transaction.impl.TransactionLogRecord;
 import com.hazelcast.transaction.impl.xa.XATransaction;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.TransactionRows;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.internal.XaErrors;
 import io.throughline.mapstore.row.KeyType;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Makes a failed commit report what became of each key.
@@ -70,7 +73,11 @@ public final class Commits {
                             : commits::commit;
                     Consumer<Collection<TransactionLogRecord>> prepare =
                             transaction instanceof XATransaction ? commits::prepareBranch : records -> {};
-                    CallHooks.wrapLog(transaction, log -> log instanceof Log ? log : new Log(log, prepare, commit));
+                    CallHooks.wrapLog(
+                            transaction,
+                            log -> log instanceof Log
+                                    ? log
+                                    : new Log(log, prepare, commit, commits.replicated(transaction)));
                 }
                 return earlier.createTransactionalObject(map, transaction);
             }
@@ -80,6 +87,18 @@ public final class Commits {
                 earlier.rollbackTransaction(transaction);
             }
         });
+    }
+
+    /**
+     * Chooses the records that other members get at the prepare. Hazelcast commits them again when the transaction's caller leaves, unless
+     * their first commit has purged them ({@code TransactionManagerServiceImpl.finalizeTransactionsOf}). That finishes the commit of an
+     * embedded member that has died. A client's copies outlive only a commit whose member has died, and its failure may be minutes old by
+     * the time that the client disconnects.
+     */
+    private Predicate<TransactionLogRecord> replicated(Transaction transaction) {
+        return transaction.isOriginatedFromClient() && !(transaction instanceof XATransaction)
+                ? record -> storedMapOf(record).isEmpty()
+                : record -> true;
     }
 
     /** Rolls a transaction back if it would write although a row that it has read has changed. */
@@ -139,6 +158,13 @@ public final class Commits {
                 failures.put(record, failure);
             }
         });
+        // A commit that a migration or a lost owner has cut short may have left its lock at the next owner.
+        List<TransactionLogRecord> cutShort = failures.keySet().stream()
+                .filter(record -> CodedMessage.of(failures.get(record))
+                        .filter(coded -> coded.code().equals(ErrorCode.PARTITION_MOVED.name()))
+                        .isPresent())
+                .toList();
+        FutureUtil.waitUntilAllResponded(new TransactionLog(cutShort).rollback(engine));
         return failures;
     }
 
@@ -190,25 +216,34 @@ public final class Commits {
 
         private final Consumer<Collection<TransactionLogRecord>> prepare;
         private final Consumer<Collection<TransactionLogRecord>> commit;
+        private final Predicate<TransactionLogRecord> replicated;
 
         Log(
                 TransactionLog hazelcasts,
                 Consumer<Collection<TransactionLogRecord>> prepare,
-                Consumer<Collection<TransactionLogRecord>> commit) {
+                Consumer<Collection<TransactionLogRecord>> commit,
+                Predicate<TransactionLogRecord> replicated) {
             super(hazelcasts.getRecords());
             this.prepare = prepare;
             this.commit = commit;
+            this.replicated = replicated;
+        }
+
+        /** Hazelcast asks for these only to copy them to other members. */
+        @Override
+        public Collection<TransactionLogRecord> getRecords() {
+            return super.getRecords().stream().filter(replicated).toList();
         }
 
         @Override
         public List<Future<Object>> prepare(NodeEngine engine) {
-            prepare.accept(getRecords());
+            prepare.accept(super.getRecords());
             return super.prepare(engine);
         }
 
         @Override
         public List<Future<Object>> commit(NodeEngine engine) {
-            commit.accept(getRecords());
+            commit.accept(super.getRecords());
             return List.of();
         }
     }

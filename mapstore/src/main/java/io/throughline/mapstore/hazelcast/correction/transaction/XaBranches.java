@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A branch has one part for each time that it was started or joined. Hazelcast keeps copies of the prepared parts in the branch's
  * partition, where recovery finds them. A failed commit has released its locks, so repeating it could overwrite later writes. Recovery must
- * get the same error instead, until the transaction manager forgets the branch.
+ * get the same error instead, until the transaction manager forgets the branch. A commit that has begun and left no outcome is not
+ * repeated either, and counts as unknown.
  *
  * <p>So a commit adds <i>notes</i> to the copies: one before it sends a part, and one with its error. A note has the form of a part, so that
  * Hazelcast backs it up, moves it and drops it with the branch. Its text is the key of a record that only unlocks, which is harmless on a
@@ -133,6 +134,11 @@ final class XaBranches {
     }
 
     private void commitCopies(Branch branch, XATransactionDTO ours) {
+        if (branch.hasBegun()) {
+            branch.parts().forEach(this::unlock);
+            throw remember(
+                    ours, unsent(branch, "an earlier commit of the branch has begun, and may have stored its keys."));
+        }
         if (ours.getStartTime() + ours.getTimeoutMilis() < System.currentTimeMillis()) {
             throw remember(ours, unsent(branch, "the branch has timed out and lost its locks. Raise its timeout."));
         }
@@ -142,10 +148,6 @@ final class XaBranches {
         for (XATransactionDTO part : branch.parts()) {
             records.addAll(part.getRecords());
             failures.putAll(commits.send(part.getRecords()));
-        }
-        if (branch.hasBegun()) {
-            failures.replaceAll((record, failure) ->
-                    KeyOutcomes.incomplete("an earlier commit may have stored this key.", failure));
         }
         KeyOutcomes outcomes = commits.outcomes(records, failures);
         if (outcomes.hasFailed()) {

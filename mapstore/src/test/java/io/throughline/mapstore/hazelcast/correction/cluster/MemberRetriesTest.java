@@ -11,9 +11,12 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.core.MemberLeftException;
+import com.hazelcast.internal.services.ClientAwareService;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.spi.impl.operationservice.impl.Invocation;
+import com.hazelcast.transaction.impl.TransactionManagerServiceImpl;
+import io.throughline.mapstore.fixture.BlindCall;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -27,6 +30,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.StreamSupport;
@@ -68,7 +72,7 @@ class MemberRetriesTest {
     }
 
     @Test
-    void a_stored_call_whose_owner_dies_before_its_answer_is_unknown_and_only_a_set_is_repeated() throws Exception {
+    void a_stored_call_whose_owner_dies_before_its_answer_is_unknown() throws Exception {
         grid.awaitSafe();
         HazelcastInstance owner = grid.member(2);
         IMap<String, String> passedOn = client.getMap("kv");
@@ -78,8 +82,17 @@ class MemberRetriesTest {
         String absent = free.next();
         kv.delete(absent);
 
+        String locked = free.next();
+        CompletableFuture<Boolean> hasLocked = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayCommit = new CompletableFuture<>();
+        Future<?> commit = Partitions.inBackground(() -> caller.executeTransaction(transaction -> {
+            transaction.getMap("kv").set(locked, "y");
+            hasLocked.complete(true);
+            return mayCommit.join();
+        }));
+        resultOf(hasLocked);
+
         List<Sent> calls = new ArrayList<>();
-        Sent set;
         try (HeldRow first = HeldRow.ofEveryWrite(grid.database(), SHARD);
                 HeldRow second = HeldRow.ofEveryWrite(grid.database(), "shard-2")) {
             for (ValueCall call : ValueCall.values()) {
@@ -92,8 +105,13 @@ class MemberRetriesTest {
                     owner, "passed on", ofClient, () -> ValueCall.PROCESSOR.on(passedOn, ofClient), List.of("x!")));
             String ofMany = free.next();
             calls.add(unanswered(owner, "executeOnKeys", ofMany, () -> exclaim(kv, ofMany), List.of("x!")));
-            String blind = free.next();
-            set = unanswered(owner, "set", blind, Executors.callable(() -> kv.set(blind, "y")), List.of("y"));
+            for (BlindCall call : List.of(BlindCall.SET, BlindCall.PUT_ALL, BlindCall.REMOVE_ALL)) {
+                String key = free.next();
+                calls.add(unanswered(
+                        owner, call.name(), key, Executors.callable(() -> call.on(caller, key)), call.rows()));
+            }
+            mayCommit.complete(true);
+            calls.add(unanswered(owner, "commit", locked, commit::get, List.of("y")));
             first.letGo();
             second.letGo();
         }
@@ -111,8 +129,33 @@ class MemberRetriesTest {
                     .isEqualTo(call.rows());
         }
         all.assertAll();
-        resultOf(set.answer());
-        assertThat(kv.get(set.key())).isEqualTo("y");
+        assertThat(kv.isLocked(locked)).isFalse();
+    }
+
+    /** The other members would send the commit's writes again, and wait for them behind the held ones. */
+    @Test
+    void a_clients_commit_is_not_repeated_when_that_client_leaves() throws Exception {
+        grid.awaitSafe();
+        List<String> keys = grid.keysOn(caller, SHARD, "committed-", 2);
+        keys.forEach(key -> kv.set(key, ValueCall.BEFORE));
+        Future<?> commit;
+        try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
+            commit = Partitions.inBackground(() -> client.executeTransaction(transaction -> {
+                keys.forEach(key -> transaction.getMap("kv").set(key, "y"));
+                return true;
+            }));
+            await().until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+
+            for (HazelcastInstance member : grid.members()) {
+                Partitions.engine(member)
+                        .<ClientAwareService>getService(TransactionManagerServiceImpl.SERVICE_NAME)
+                        .clientDisconnected(client.getLocalEndpoint().getUuid());
+            }
+
+            assertThat(commit).isNotDone();
+            held.letGo();
+        }
+        resultOf(commit);
     }
 
     private static Object exclaim(IMap<String, String> map, String key) {

@@ -10,6 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.Counter;
+import io.throughline.mapstore.fixture.BlindCall;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -17,11 +18,11 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.ValueCall;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,43 +100,20 @@ class AtMostOnceTest {
         assertThat(rows()).containsExactly("x!");
     }
 
-    @Test
-    void a_put_of_many_entries_is_repeated() throws Exception {
-        resultOf(whileThePartitionMoves(Executors.callable(() -> kv.putAll(Map.of(key, "y")))));
+    @ParameterizedTest
+    @EnumSource
+    void a_call_that_ignores_the_old_value_is_not_repeated(BlindCall call) throws Exception {
+        assertUnknown(whileThePartitionMoves(Executors.callable(() -> call.on(member, key))));
 
-        assertThat(kv.get(key)).isEqualTo("y");
-    }
-
-    @Test
-    void a_set_is_repeated() throws Exception {
-        resultOf(whileThePartitionMoves(Executors.callable(() -> kv.set(key, "y"))));
-        assertThat(rows()).containsExactly("y");
-    }
-
-    @Test
-    void a_commit_is_repeated_and_keeps_its_lock_until_then() throws Exception {
-        Future<?> commit = beginMoveDuring(() -> member.executeTransaction(
-                transaction -> transaction.getMap("kv").put(key, "y")));
-        assertThat(Partitions.<Boolean>onPartitionThread(
-                        member,
-                        key,
-                        store -> store.isLocked(Partitions.engine(member).toData(key))))
-                .isTrue();
-        Partitions.clearMigrating(member, key);
-
-        resultOf(commit);
+        assertThat(rows()).isEqualTo(call.rows());
         assertThat(kv.isLocked(key)).isFalse();
-        assertThat(rows()).containsExactly("y");
+        await().until(() -> Stream.ofNullable(kv.get(key)).toList(), call.rows()::equals);
     }
 
     private Future<?> whileThePartitionMoves(Callable<?> call) throws Exception {
-        Future<?> result = beginMoveDuring(call);
+        Future<?> result = during(call, () -> Partitions.markMigrating(member, key));
         Partitions.clearMigrating(member, key);
         return result;
-    }
-
-    private Future<?> beginMoveDuring(Callable<?> call) throws Exception {
-        return during(call, () -> Partitions.markMigrating(member, key));
     }
 
     private Future<?> during(Callable<?> call, Runnable mark) throws Exception {

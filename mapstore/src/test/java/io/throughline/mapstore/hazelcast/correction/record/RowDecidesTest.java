@@ -469,7 +469,7 @@ class RowDecidesTest {
 
         assertThat(row(kind, key)).containsExactly("1");
         if (failure != null) { // On a busy machine, the interruption may miss the step.
-            assertThat(failure).hasMessageContainingAll("[UNKNOWN ROW_CHANGED]", "to see what became of it");
+            assertThat(failure).hasMessageContainingAll("[UNKNOWN PARTITION_MOVED]", "to see what became of it");
         }
     }
 

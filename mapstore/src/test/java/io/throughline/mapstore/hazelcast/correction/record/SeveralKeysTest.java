@@ -355,6 +355,28 @@ class SeveralKeysTest {
     }
 
     @Test
+    void recovery_does_not_repeat_a_commit_that_has_begun() throws XAException {
+        Xid xid = prepareAndLeave(BEYOND_PATIENCE);
+        grid.members().forEach(member -> noteThatItHasBegun(member, xid));
+        grid.kv().forceUnlock(far);
+        grid.kv().set(far, "later");
+
+        assertCode(XAException.XA_HEURHAZ, () -> resource(Caller.CLIENT).commit(xid, false));
+
+        assertThat(rows("kv", far)).containsExactly("later");
+    }
+
+    /** Leaves the note of a member that has died during its commit. */
+    private static void noteThatItHasBegun(HazelcastInstance member, Xid xid) {
+        NodeEngineImpl engine = Partitions.engine(member);
+        XAService branches = engine.getService(XAService.SERVICE_NAME);
+        await("the backup is asynchronous")
+                .until(() -> branches.getPreparedXids().contains(xid));
+        branches.putTransaction(
+                new XATransaction(engine, List.of(), UUID.randomUUID(), (SerializableXID) xid, new UUID(0, 1), 0, 0));
+    }
+
+    @Test
     void recovery_does_not_commit_a_branch_that_has_lost_its_locks() throws XAException {
         Xid xid = prepareAndLeave(BEYOND_PATIENCE);
         grid.members().forEach(member -> agePastTimeout(member, xid));
