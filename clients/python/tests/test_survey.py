@@ -10,6 +10,7 @@ from patience import PATIENCE
 from throughline.connection import ShardConnection
 from throughline.server import Server
 from throughline.settings import Host, Settings
+from throughline.shard import DirectShard
 from throughline.survey import History, Survey
 
 PRIMARY, SECOND = Host("primary", 5432), Host("second", 5432)
@@ -58,3 +59,16 @@ def test_a_new_client_refuses_a_primary_whose_standbys_are_on_a_later_timeline(g
     monkeypatch.setattr(ShardConnection, "_history", one_ahead_on_standbys)
     with pytest.raises(psycopg.OperationalError, match=f"{grid.primary_addresses['shard-1']}: is a former primary"):
         ShardConnection.connect(server=Server(settings, "shard-1", settings.shards["shard-1"], "read-write", 5))
+
+
+def test_a_pool_leaves_its_connections_once_a_later_timeline_is_known(grid: GridUnderTest):
+    shard = DirectShard(Settings.read(grid.settings_file), "shard-1")
+    try:
+        connection = shard._connection(seconds=PATIENCE)
+        shard._pool.putconn(connection)
+        shard._primary.check_timeline(("promoted", 5432), lambda: 1000)
+
+        assert shard._connection() is None
+        assert connection.closed
+    finally:
+        shard.close()

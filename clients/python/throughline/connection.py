@@ -39,6 +39,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
 
     server: Server
     opened: float
+    timeline = 0
     warned = False
     # Whether its statements must check that the shard serves their rows. "shards enable" ends the sessions of all others.
     checked = False
@@ -91,7 +92,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         try:
             server.check_role(early_row(connection, statements.ROLE), read_only)
             server.check_other_hosts(host, connection._history, lambda other: cls._history_of(server, other, parameters))
-            server.check_timeline((host.name, host.port), connection._timeline, read_only)
+            connection.timeline = server.check_timeline((host.name, host.port), connection._timeline, read_only)
         except psycopg.Error:
             connection.close()
             raise

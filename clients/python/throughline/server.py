@@ -93,14 +93,14 @@ class Server:
                 " Stop it. If the shard was restored there, stop the other host instead, and clone it again"
             )
 
-    def check_timeline(self, address: tuple[str, int], read: Callable[[], int], read_only: bool = False) -> None:
+    def check_timeline(self, address: tuple[str, int], read: Callable[[], int], read_only: bool = False) -> int:
         """Each promotion begins a higher timeline, so another server that takes writes on a lower one was replaced.
 
         The same configured host may go back to a lower timeline if it takes writes, as after a restore in place or under its name.
-        0 stands for an unknown timeline.
+        Returns the server's timeline. 0 stands for an unknown one.
         """
         if self._session != "read-write":
-            return
+            return 0
         found = read()
         with self._lock:
             newest, timeline = self._newest
@@ -111,6 +111,11 @@ class Server:
                 )
             self._highest = max(self._highest, found) if address == newest else found
             self._newest = address, found
+        return found
+
+    def has_replaced(self, timeline: int) -> bool:
+        """Tells whether a primary on a higher timeline has been found."""
+        return 0 < timeline < self._newest[1]
 
     def verify(self, row: tuple[Any, ...] | None, asked: float, answered: float) -> bool:
         """Returns whether "shards enable" has run on the shard."""

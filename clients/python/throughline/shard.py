@@ -420,7 +420,8 @@ class DirectShard:
             if self.rights:
                 self.rights.not_connected(self._primary.failure or failure)
             return None
-        if connection.opened > self._answer_lost:
+        # A primary that was silent during a failover may answer again on its old connections, without the later writes.
+        if connection.opened > self._answer_lost and not self._primary.has_replaced(connection.timeline):
             return connection
         connection.close()
         self._pool.putconn(connection)

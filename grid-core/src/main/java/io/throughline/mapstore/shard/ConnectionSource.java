@@ -7,12 +7,18 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /** A data source that only opens connections. Its role and its timeouts come from throughline.yaml, and a pool cannot change them. */
 public interface ConnectionSource extends DataSource {
 
     /** Tells whether it is known that there is no other host that could become the primary. */
     default boolean hasOneHost() {
+        return false;
+    }
+
+    /** Tells whether a primary on a higher timeline has been found since this source opened the connection. */
+    default boolean leadsToFormerPrimary(PGConnection connection) {
         return false;
     }
 

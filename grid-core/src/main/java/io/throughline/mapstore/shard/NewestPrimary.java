@@ -6,6 +6,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.postgresql.PGConnection;
 
 /**
  * Remembers which host of a shard was primary last, and on which timeline. Each promotion begins a higher timeline, so another host that
@@ -23,6 +26,7 @@ final class NewestPrimary {
     private static final int UNKNOWN = 0;
 
     private final HostSurvey survey;
+    private final Map<PGConnection, Integer> timelines = new WeakHashMap<>();
     private HostAndPort host;
     private int timeline = UNKNOWN;
 
@@ -69,7 +73,14 @@ final class NewestPrimary {
         if (history != null) {
             refuseIfReplaced(candidate, history);
         }
-        remember(candidate, history == null ? timelineOf(connection) : history.timeline(), writable);
+        int found = history == null ? timelineOf(connection) : history.timeline();
+        remember(candidate, connection.unwrap(PGConnection.class), found, writable);
+    }
+
+    /** Tells whether a connection was admitted on a lower timeline than the newest. */
+    synchronized boolean isReplaced(PGConnection connection) {
+        int admittedOn = timelines.getOrDefault(connection, UNKNOWN);
+        return admittedOn != UNKNOWN && admittedOn < timeline;
     }
 
     private void refuseIfReplaced(HostAndPort candidate, HostHistory history) throws SQLException {
@@ -96,7 +107,8 @@ final class NewestPrimary {
     }
 
     /** The same host may go back to a lower timeline if it takes writes, because a restore in place does that. */
-    private synchronized void remember(HostAndPort candidate, int found, boolean writable) throws SQLException {
+    private synchronized void remember(HostAndPort candidate, PGConnection connection, int found, boolean writable)
+            throws SQLException {
         if (found != UNKNOWN && found < timeline && !(writable && candidate.equals(host))) {
             throw new NoPrimary.FormerHost(
                     candidate,
@@ -107,6 +119,7 @@ final class NewestPrimary {
         highest = candidate.equals(host) ? Math.max(highest, found) : found;
         host = candidate;
         timeline = found;
+        timelines.put(connection, found);
     }
 
     /** Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions. */

@@ -34,6 +34,10 @@ public final class ShardConnection implements AutoCloseable {
         return connection;
     }
 
+    PGConnection driver() {
+        return driver;
+    }
+
     /** PostgreSQL reports a change of this setting with its next answer. The pool tests a connection that was idle for half a second. */
     boolean isReportedReadOnly() {
         return "on".equals(driver.getParameterStatus("default_transaction_read_only"));

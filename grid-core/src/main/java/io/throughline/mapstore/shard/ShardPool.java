@@ -27,6 +27,7 @@ public final class ShardPool implements AutoCloseable {
     private static final String SHORT_LOCK_WAIT = "SET lock_timeout = " + LOCK_WAIT.toMillis();
 
     private final String shard;
+    private final DataSource primary;
     private final PersistentSource source;
     private final HikariDataSource pool;
     private final ReadOnlyWatch readOnly;
@@ -52,6 +53,7 @@ public final class ShardPool implements AutoCloseable {
             MeterRegistry meters,
             String session) {
         this.shard = shard;
+        this.primary = primary;
         this.source = new PersistentSource(primary);
         this.readOnly = new ReadOnlyWatch(primary);
         HikariConfig config = new HikariConfig();
@@ -116,7 +118,18 @@ public final class ShardPool implements AutoCloseable {
         }
     }
 
+    /** A primary that was silent during a failover may answer again on its old connections, without the later writes. */
     private ShardConnection borrow() throws SQLException {
+        ShardConnection connection = borrowAny();
+        while (primary instanceof ConnectionSource known && known.leadsToFormerPrimary(connection.driver())) {
+            connection.discard();
+            connection.close();
+            connection = borrowAny();
+        }
+        return connection;
+    }
+
+    private ShardConnection borrowAny() throws SQLException {
         try {
             return new ShardConnection(pool.getConnection(), this);
         } catch (SQLTransientConnectionException timeout) {

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.postgresql.PGConnection;
 
 /**
  * Opens connections to whichever host of a shard is its primary, and remembers that host for the next time. Thread-safe.
@@ -41,6 +42,11 @@ public final class ShardPrimary implements ConnectionSource {
         return new PrimarySearch(shard, sources, newest).run();
     }
 
+    @Override
+    public boolean leadsToFormerPrimary(PGConnection connection) {
+        return newest.isReplaced(connection);
+    }
+
     /**
      * Returns a source that also accepts a read-only primary, unless another host may have taken over. That can happen later too, so
      * whoever keeps its connections needs a {@link ShardPool}.
@@ -54,6 +60,11 @@ public final class ShardPrimary implements ConnectionSource {
                 } catch (SQLException failure) {
                     return connectToOnlyPrimary(NoPrimary.onlyPrimary(failure).orElseThrow(() -> failure));
                 }
+            }
+
+            @Override
+            public boolean leadsToFormerPrimary(PGConnection connection) {
+                return newest.isReplaced(connection);
             }
 
             @Override

@@ -84,22 +84,27 @@ class ShardPrimaryTest {
                         .isEqualTo(former.port());
             }
             ShardPrimary running = connectionsTo(former).primaryOf(new ShardConfig("shard-1", hosts));
-            running.getConnection().close();
+            try (ShardPool pool = new ShardPool("shard-1", running, 1, 1, TIMEOUT, new SimpleMeterRegistry())) {
+                assertThat(portLentBy(pool)).isEqualTo(former.port());
 
-            follower.stop();
-            follower.configure("primary_conninfo = 'host=127.0.0.1 port=" + promoted.port() + " user=postgres password="
-                    + former.password() + "'");
-            follower.startAgain();
-            await().until(() -> follower.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE received_tli = 2")
-                    .equals("1"));
+                follower.stop();
+                follower.configure("primary_conninfo = 'host=127.0.0.1 port=" + promoted.port()
+                        + " user=postgres password=" + former.password() + "'");
+                follower.startAgain();
+                await().until(() -> follower.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE received_tli = 2")
+                        .equals("1"));
 
-            for (String role : List.of("postgres", "plain")) {
-                assertThat(portFoundBy(role, former, hosts)).isEqualTo(promoted.port());
+                for (String role : List.of("postgres", "plain")) {
+                    assertThat(portFoundBy(role, former, hosts)).isEqualTo(promoted.port());
+                }
+                await().until(() -> {
+                    running.getConnection().close();
+                    return running.host().port() == promoted.port();
+                });
+                assertThat(portLentBy(pool))
+                        .as("the pool has left its open connection")
+                        .isEqualTo(promoted.port());
             }
-            await().until(() -> {
-                running.getConnection().close();
-                return running.host().port() == promoted.port();
-            });
             ShardConfig withoutPrimary = new ShardConfig("shard-1", hostsOf(former, follower));
             assertThatThrownBy(() -> new StartConnector(
                                     connectionsTo(former),
@@ -110,6 +115,12 @@ class ShardPrimaryTest {
                             .open(List.of(withoutPrimary)))
                     .hasMessageContaining(former.address() + " is a former primary: it is on timeline 1, and "
                             + follower.address() + " is on 2");
+        }
+    }
+
+    private static int portLentBy(ShardPool pool) throws SQLException {
+        try (ShardConnection connection = pool.connect()) {
+            return portOf(connection.jdbc());
         }
     }
 

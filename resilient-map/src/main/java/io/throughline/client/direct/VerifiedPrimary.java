@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.postgresql.PGConnection;
 
 /**
  * Connections to a shard's primary, each asked first whose shard it is and what time it has. Hosts swapped in
@@ -62,6 +63,11 @@ final class VerifiedPrimary implements ConnectionSource {
     @Override
     public boolean hasOneHost() {
         return primary.hasOneHost();
+    }
+
+    @Override
+    public boolean leadsToFormerPrimary(PGConnection connection) {
+        return primary.leadsToFormerPrimary(connection);
     }
 
     UncheckedSessions unchecked() {

@@ -6,14 +6,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import javax.sql.DataSource;
+import org.postgresql.PGConnection;
 
 /**
  * Opens connections for scans. A member's other sessions are set up for short statements by key, which a scan is not.
  *
  * @param timeout how long a statement may run without returning rows
  */
-record ScanSessions(DataSource server, Duration timeout) implements ConnectionSource {
+record ScanSessions(ConnectionSource server, Duration timeout) implements ConnectionSource {
 
     /**
      * The best plan depends on the values in a filter, so each statement is planned for its parameters. Parallel workers would take
@@ -36,6 +36,11 @@ record ScanSessions(DataSource server, Duration timeout) implements ConnectionSo
             connection.close();
             throw e;
         }
+    }
+
+    @Override
+    public boolean leadsToFormerPrimary(PGConnection connection) {
+        return server.leadsToFormerPrimary(connection);
     }
 
     void setUp(Connection connection) throws SQLException {

@@ -8,7 +8,6 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.LiveRoutes;
@@ -56,7 +55,6 @@ public final class ShardScanner implements AutoCloseable {
     private final LiveRoutes routes;
     private final Duration timeout;
     private final ScanSessions sessions;
-    private final ShardPrimary search;
     private final ShardPool primary;
     private final Standbys standbys;
     private final JsonIndexes jsonIndexes = new JsonIndexes();
@@ -69,8 +67,6 @@ public final class ShardScanner implements AutoCloseable {
             .executor(Runnable::run)
             .build();
 
-    private HostAndPort host;
-
     ShardScanner(
             ShardConfig shard,
             GridConfig config,
@@ -80,8 +76,6 @@ public final class ShardScanner implements AutoCloseable {
         this.routes = routes;
         this.shard = shard.name();
         this.timeout = config.read().timeout();
-        this.search = search;
-        this.host = search.host();
         this.sessions = new ScanSessions(search.evenIfReadOnly(), timeout);
         this.primary = new ShardPool(
                 shard.name() + " (scans)",
@@ -208,17 +202,7 @@ public final class ShardScanner implements AutoCloseable {
         }
     }
 
-    /** A primary that was silent during a failover may answer again on its old connections, without the later writes. */
-    private synchronized void leaveFormerPrimary() {
-        HostAndPort newest = search.host();
-        if (!newest.equals(host)) {
-            primary.renewAll();
-            host = newest;
-        }
-    }
-
     private <T> T onPrimary(Share.Query<T> scan) throws SQLException {
-        leaveFormerPrimary();
         try (ShardConnection connection = primary.connect()) {
             try {
                 return scan.on(connection.jdbc());
