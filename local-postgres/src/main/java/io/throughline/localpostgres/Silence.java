@@ -62,6 +62,17 @@ public final class Silence implements AutoCloseable {
         }
     }
 
+    /**
+     * After {@link #failOver}, starts the node again as a primary that does not know of its successor. No standby follows it, so it
+     * answers reads and acknowledges no write.
+     *
+     * @throws LocalPostgresException if the node was not replaced, or cannot be started
+     */
+    public void revive() {
+        port.close();
+        node.startAsFormerPrimary();
+    }
+
     /** Frees the port and hands the node back to the watch. Without a watch, a node that was replaced needs {@link LocalShards#start}. */
     @Override
     public void close() {

@@ -76,14 +76,14 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
             case KILL_MEMBER, KILL_LOCKED, STALL_MEMBER, STALL_BRIEFLY, STALL_MACHINE, PROMOTE_STALLED ->
                 List.of(Type.MEMBER);
             case REPLACE_WRITER -> List.of(Type.MEMBER, Type.SLOW_SHARD);
-            case RESTART_ALL -> List.of(Type.MEMBER, Type.SHARD);
+            case RESTART_ALL, LOSE_ANSWER -> List.of(Type.MEMBER, Type.SHARD);
             case CUT_NETWORK, CUT_LINK -> List.of(Type.CUT);
             case CLOCK -> List.of(Type.CLOCK);
-            case KILL_PRIMARY, STALL_PRIMARY, SILENCE_PRIMARY, KILL_AHEAD, FILL_DISK, RESTORE_SHARD ->
+            case KILL_PRIMARY, STALL_PRIMARY, SILENCE_PRIMARY, REVIVE_PRIMARY, KILL_AHEAD, FILL_DISK, RESTORE_SHARD ->
                 List.of(Type.SHARD);
             case HOLD_BYTES -> List.of(Type.LINK);
             case LOCK_KEYS -> List.of(Type.LOCK);
-            case KILL_STANDBY, PAUSE_REPLAY, CUT_FEED, DISABLE_TRIGGERS, DROP_TRIGGERS -> List.of();
+            case KILL_STANDBY, PAUSE_REPLAY, CUT_FEED, DISABLE_TRIGGERS, DROP_TRIGGERS, LATE_CONNECTION -> List.of();
         };
     }
 

@@ -34,6 +34,9 @@ final class Obstacles {
                     RESTORE_SHARD,
                     HOLD_BYTES,
                     KILL_LOCKED,
+                    LATE_CONNECTION,
+                    LOSE_ANSWER,
+                    REVIVE_PRIMARY,
                     PAUSE_REPLAY -> Optional.empty();
             case FILL_DISK -> SmallDisk.obstacle();
             case CLOCK ->

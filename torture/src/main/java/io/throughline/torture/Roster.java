@@ -22,6 +22,7 @@ import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.InvalidationLoss;
 import io.throughline.torture.clients.LocalClient;
 import io.throughline.torture.clients.MapCalls;
+import io.throughline.torture.clients.MemberConnections;
 import io.throughline.torture.clients.Observer;
 import io.throughline.torture.clients.ResilientCalls;
 import io.throughline.torture.clients.RunClock;
@@ -36,15 +37,19 @@ import io.throughline.torture.history.MapName;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /** Opens clients of one grid, as its applications would. */
 final class Roster {
+
+    private static final long NEWCOMER_MILLIS = 10_000;
 
     private final TortureGrid grid;
     private final RunClock clock;
@@ -73,11 +78,33 @@ final class Roster {
                                         ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName(),
                                         StringPartitioningStrategy.class.getName()),
                         nearCache);
-            case RESILIENT -> resilient(nearCache);
+            case RESILIENT -> resilient(grid.clientLinks().throughlineYaml(), nearCache);
             case SQL -> Seat.of(new SqlClient(numbers.incrementAndGet(), grid, clock));
             case EMBEDDED -> children.embedded(grid, () -> nextNumber(nearCache), clock, nearCache);
-            case PYTHON -> children.python(grid, numbers::incrementAndGet, clock);
+            case PYTHON -> children.python(grid, grid.clientLinks().throughlineYaml(), numbers::incrementAndGet, clock);
         };
+    }
+
+    /** A client that joins during the run. */
+    record Newcomer(Seat seat, BooleanSupplier reachesAllMembers) {}
+
+    /** Opens a stock client that knows only this address, and gives up if no member answers there. */
+    Newcomer openStockAt(String address) {
+        ClientConfig config = config(TortureUser.STOCK);
+        config.getNetworkConfig().setAddresses(List.of(address));
+        config.getConnectionStrategyConfig().getConnectionRetryConfig().setClusterConnectTimeoutMillis(NEWCOMER_MILLIS);
+        HazelcastInstance client = connect(config, false);
+        return new Newcomer(
+                seat(client, false, ClientKind.PLAIN, calls(client), () -> {}),
+                () -> client.getLifecycleService().isRunning() && MemberConnections.areComplete(client));
+    }
+
+    Newcomer openResilientWith(ClientKind kind, Path throughlineYaml) {
+        return new Newcomer(
+                kind == ClientKind.PYTHON
+                        ? children.python(grid, throughlineYaml, numbers::incrementAndGet, clock)
+                        : resilient(throughlineYaml, false),
+                () -> false);
     }
 
     Observer openObserver(KeyTable keys) {
@@ -155,10 +182,15 @@ final class Roster {
         return CallsByMap.of(children.values(), (name, values) -> new MapCalls(client, name, values));
     }
 
-    private Seat resilient(boolean nearCache) {
+    private Seat resilient(Path throughlineYaml, boolean nearCache) {
         HazelcastInstance client = connect(config(TortureUser.RESILIENT), nearCache);
-        ResilientGrid resilient =
-                ResilientGrid.open(client, grid.clientLinks().throughlineYaml(), sharedCommits.newRegistry());
+        ResilientGrid resilient;
+        try {
+            resilient = ResilientGrid.open(client, throughlineYaml, sharedCommits.newRegistry());
+        } catch (RuntimeException e) {
+            client.shutdown();
+            throw e;
+        }
         return seat(
                 client,
                 nearCache,

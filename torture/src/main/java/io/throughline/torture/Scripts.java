@@ -2,16 +2,22 @@ package io.throughline.torture;
 
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.torture.clients.KeyedSeat;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
+import io.throughline.torture.format.KeyTable;
+import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.workload.Guest;
 import io.throughline.torture.workload.Hands;
 import io.throughline.torture.workload.Stage;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +31,9 @@ final class Scripts implements Stage {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final List<String> crashes = new CopyOnWriteArrayList<>();
     private final AtomicLong texts = new AtomicLong();
+    private final AtomicInteger resilientGuests = new AtomicInteger();
+    private volatile @Nullable KeyTable keys;
+    private volatile @Nullable Roster roster;
     private volatile @Nullable Seat stock;
 
     Scripts(Recorder recorder, CountDownLatch stopped) {
@@ -32,7 +41,9 @@ final class Scripts implements Stage {
         this.stopped = stopped;
     }
 
-    void useStock(Seat seat) {
+    void use(Roster clients, KeyTable names, Seat seat) {
+        keys = names;
+        roster = clients;
         stock = seat;
     }
 
@@ -53,6 +64,46 @@ final class Scripts implements Stage {
                 .flatMap(seat -> seat.holder().stream())
                 .map(this::hands)
                 .toList();
+    }
+
+    @Override
+    public Guest newStock(String address) {
+        return guest(Objects.requireNonNull(roster).openStockAt(address));
+    }
+
+    /** The languages take turns. */
+    @Override
+    public Guest newResilient(Path throughlineYaml) {
+        List<ClientKind> kinds = Stream.concat(
+                        Stream.of(ClientKind.RESILIENT),
+                        resilient.stream()
+                                .flatMap(seat -> seat.holder().stream())
+                                .map(TortureClient::kind))
+                .distinct()
+                .toList();
+        ClientKind kind = kinds.get(resilientGuests.getAndIncrement() % kinds.size());
+        return guest(Objects.requireNonNull(roster).openResilientWith(kind, throughlineYaml));
+    }
+
+    private Guest guest(Roster.Newcomer newcomer) {
+        Seat seat = new KeyedSeat(newcomer.seat(), Objects.requireNonNull(keys));
+        Hands hands = hands(seat.holder().orElseThrow());
+        return new Guest() {
+            @Override
+            public Hands hands() {
+                return hands;
+            }
+
+            @Override
+            public boolean reachesAllMembers() {
+                return newcomer.reachesAllMembers().getAsBoolean();
+            }
+
+            @Override
+            public void close() {
+                seat.close();
+            }
+        };
     }
 
     private Hands hands(TortureClient client) {

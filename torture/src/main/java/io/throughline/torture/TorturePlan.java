@@ -97,9 +97,7 @@ record TorturePlan(
     }
 
     boolean hasScripts() {
-        return keys.stream().anyMatch(Workload::isScripted)
-                || faults.contains(FaultName.HOLD_BYTES)
-                || faults.contains(FaultName.KILL_LOCKED);
+        return keys.stream().anyMatch(Workload::isScripted) || faults.stream().anyMatch(FaultName::hasScript);
     }
 
     /** The seed chooses it, unless {@code keep-for} rules out the standbys. */

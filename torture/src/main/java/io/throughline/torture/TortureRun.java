@@ -231,7 +231,7 @@ final class TortureRun {
         if (plan.hasScripts()) {
             Seat seat = new KeyedSeat(roster.open(ClientKind.PLAIN, false), keys);
             crew.add("scripts", seat, List.of());
-            scripts.useStock(seat);
+            scripts.use(roster, keys, seat);
         }
     }
 

@@ -10,6 +10,7 @@
  *   <li>{@code lock-keys} and {@code kill-locked} lock only keys of {@code kv}. Calls that ignore locks never write the {@code locked} keys.
  *   <li>{@code hold-bytes} strikes only the first two shards. In a run that has it, a resilient client's connection to a dead or silent
  *       server is accepted, and then closed or left unanswered.
+ *   <li>{@code revive-primary} starts no member, and no connection to the former primary outlasts the failover.
  *   <li>Only the plain map has a listener and a query cache. The events of removals are not checked.
  *   <li>No {@code putAllDirect} is large enough to fill a client's queue of evictions.
  *   <li>The checker would not notice a {@code removeAll} or {@code executeOnEntries} that skips an entry in memory.

@@ -34,12 +34,12 @@ final class ArchitectureTest {
 
     /**
      * BackupReader looks into a backup's memory to check the product, so it must not use the product's own code for that. InvalidationLoss
-     * injects a fault for which Hazelcast has no API.
+     * and MemberConnections serve faults for which Hazelcast has no API.
      */
     @ArchTest
     static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(BackupReader|InvalidationLoss)(\\$.*)?")
+            .haveNameNotMatching(".*\\.(BackupReader|InvalidationLoss|MemberConnections)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");

@@ -145,6 +145,14 @@ public final class LiveNode {
         launch(worthwhile);
     }
 
+    /** Starts a replaced primary with the settings that it had, so that it still takes itself for the primary. */
+    public synchronized void startAsFormerPrimary() {
+        if (role() != Role.STALE || Files.exists(standbySignal())) {
+            throw new LocalPostgresException(Code.NOT_SAFE, id() + " is not a former primary.");
+        }
+        postmaster.start(port(), site.config().startTimeout(), () -> true);
+    }
+
     private void launch(BooleanSupplier worthwhile) {
         FreshPorts fresh = new FreshPorts(site, shard, name);
         while (true) {

@@ -59,11 +59,11 @@ public record Children(String python, Path folder, ValueTexts values) {
     }
 
     /** The resilient map in Python. */
-    public Seat python(TortureGrid grid, IntSupplier numbers, RunClock clock) {
+    public Seat python(TortureGrid grid, Path throughlineYaml, IntSupplier numbers, RunClock clock) {
         List<String> command = new ArrayList<>(List.of(
                 python,
                 script().toString(),
-                grid.clientLinks().throughlineYaml().toString(),
+                throughlineYaml.toString(),
                 Long.toString(clock.origin()),
                 values.name(),
                 grid.isSecure()

@@ -73,7 +73,9 @@ public final class MapCalls implements GridCalls {
             case PIPELINED -> send(request).get().actions();
             case GET_ALL -> getAll(request);
             case PUT_ALL -> putAll(request);
-            case PUT_ALL_DIRECT -> throw new IllegalArgumentException("only the resilient map has putAllDirect");
+            case PUT_ALL_DIRECT, GET_ALL_DIRECT ->
+                throw new IllegalArgumentException(
+                        "only the resilient map has " + request.call().text());
             case REMOVE_ALL -> removeAll(request);
             case EXECUTE_ON_KEY -> Map.of(name, map.executeOnKey(key, new ActionProcessor(request.actions(), values)));
             case EXECUTE_ON_KEYS -> executeOnKeys(request);

@@ -11,6 +11,7 @@ import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Request;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -31,7 +32,7 @@ public final class ResilientCalls implements GridCalls {
 
     @Override
     public Done call(Request request) {
-        if (request.call() == Call.GET_ALL) {
+        if (request.call() == Call.GET_ALL || request.call() == Call.GET_ALL_DIRECT) {
             return getAll(request);
         } else if (request.call() == Call.PUT_ALL || request.call() == Call.PUT_ALL_DIRECT) {
             return putAll(request);
@@ -85,8 +86,10 @@ public final class ResilientCalls implements GridCalls {
     }
 
     private Done getAll(Request request) {
-        Map<Object, Reading<Object>> readings = map.getAll(
-                request.actions().keySet().stream().map(KeyTexts::key).toList());
+        List<Object> keys =
+                request.actions().keySet().stream().map(KeyTexts::key).toList();
+        Map<Object, Reading<Object>> readings =
+                request.call() == Call.GET_ALL ? map.getAll(keys) : map.getAllDirect(keys);
         Map<String, Action> seen = new HashMap<>();
         for (String name : request.actions().keySet()) {
             Reading<Object> reading =

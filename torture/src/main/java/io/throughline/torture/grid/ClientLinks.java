@@ -15,15 +15,15 @@ import java.util.List;
  * @param throughlineYaml the file that they open
  * @param links empty if they connect to the servers themselves
  */
-public record ClientLinks(Path throughlineYaml, List<ShardLink> links) implements AutoCloseable {
+public record ClientLinks(Path throughlineYaml, List<Link> links) implements AutoCloseable {
 
     /** Writes a copy of the members' file in which every host is behind a link. It lies beside that file, whose paths may be relative. */
     static ClientLinks before(List<ShardConfig> shards, Path ofMembers) {
-        List<ShardLink> links = new ArrayList<>();
+        List<Link> links = new ArrayList<>();
         try {
             String yaml = Files.readString(ofMembers);
             for (ShardConfig shard : shards) {
-                ShardLink link = new ShardLink(shard.name());
+                Link link = new Link(shard.name());
                 links.add(link);
                 for (HostAndPort host : shard.hosts()) {
                     String quoted = "\"" + host + "\"";
@@ -36,13 +36,13 @@ public record ClientLinks(Path throughlineYaml, List<ShardLink> links) implement
             return new ClientLinks(
                     Files.writeString(ofMembers.resolveSibling("throughline-client.yaml"), yaml), List.copyOf(links));
         } catch (IOException e) {
-            links.forEach(ShardLink::close);
+            links.forEach(Link::close);
             throw new UncheckedIOException("the clients' links to the shards cannot be set up", e);
         }
     }
 
     @Override
     public void close() {
-        links.forEach(ShardLink::close);
+        links.forEach(Link::close);
     }
 }

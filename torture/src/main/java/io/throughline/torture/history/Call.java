@@ -28,6 +28,7 @@ public enum Call {
     /** Destroys the whole map, which keeps its rows. */
     DESTROY("destroy"),
     PUT_ALL_DIRECT("putAllDirect"),
+    GET_ALL_DIRECT("getAllDirect"),
     /** Takes a lock, which its thread holds through other calls. */
     TAKE_LOCK("take lock"),
     RELEASE_LOCK("release lock"),

@@ -81,7 +81,22 @@ public enum FaultName {
             "stall-machine",
             2,
             15,
-            "SIGSTOP to a member and its watchdog for 2 to 15 s; it resumes after it was expelled");
+            "SIGSTOP to a member and its watchdog for 2 to 15 s; it resumes after it was expelled"),
+    LATE_CONNECTION(
+            "late-connection",
+            9,
+            10,
+            "what a stock client sends to a member arrives only when it has logged in again and its later writes are stored"),
+    LOSE_ANSWER(
+            "lose-answer",
+            0,
+            0,
+            "commits lose their answers, and resilient clients replace what those stored while a member is frozen"),
+    REVIVE_PRIMARY(
+            "revive-primary",
+            1,
+            3,
+            "a primary is replaced and then runs again, unaware of it; a new resilient client has it as its first host");
 
     private final String text;
     private final double shortestSeconds;
@@ -108,6 +123,15 @@ public enum FaultName {
     /** Tells whether it strikes the change feed, which only a run with {@code --keep-for} has. */
     public boolean strikesFeed() {
         return this == CUT_FEED || this == DISABLE_TRIGGERS || this == DROP_TRIGGERS || this == RESTORE_SHARD;
+    }
+
+    /** Tells whether it brings its own keys and calls. */
+    public boolean hasScript() {
+        return this == HOLD_BYTES
+                || this == KILL_LOCKED
+                || this == LATE_CONNECTION
+                || this == LOSE_ANSWER
+                || this == REVIVE_PRIMARY;
     }
 
     int shortestMillis() {

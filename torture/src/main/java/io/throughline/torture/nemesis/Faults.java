@@ -45,6 +45,9 @@ public final class Faults {
             case LOCK_KEYS -> new LockKeys(torture, map, keys, clock);
             case KILL_LOCKED -> new KillLocked(grid, stage);
             case HOLD_BYTES -> new HoldBytes(torture.clientLinks().links(), stage);
+            case LATE_CONNECTION -> new LateConnection(grid, stage);
+            case LOSE_ANSWER -> new LoseAnswer(grid, stage);
+            case REVIVE_PRIMARY -> new RevivePrimary(torture, stage);
             case CUT_NETWORK -> new CutNetwork(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_LINK -> new CutLink(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_FEED -> new CutFeed(torture);

@@ -1,6 +1,6 @@
 package io.throughline.torture.nemesis;
 
-import io.throughline.torture.grid.ShardLink;
+import io.throughline.torture.grid.Link;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.workload.Hands;
 import io.throughline.torture.workload.ScriptKeys;
@@ -26,13 +26,13 @@ final class HoldBytes implements FaultInjector {
     private static final Duration FIRST_WRITE = Duration.ofSeconds(3);
     private static final Duration LONGEST_OVERTIME = Duration.ofSeconds(20);
 
-    private record Struck(ShardLink link, Cue connected, Cue held, Cue overwritten) {}
+    private record Struck(Link link, Cue connected, Cue held, Cue overwritten) {}
 
-    private final List<ShardLink> links;
+    private final List<Link> links;
     private final Stage stage;
     private @Nullable Struck struck;
 
-    HoldBytes(List<ShardLink> links, Stage stage) {
+    HoldBytes(List<Link> links, Stage stage) {
         this.links = links;
         this.stage = stage;
     }
@@ -54,7 +54,7 @@ final class HoldBytes implements FaultInjector {
         now.connected().await(FIRST_WRITE);
         now.link().hold();
         now.held().reach();
-        return "the resilient clients' links to " + now.link().shard();
+        return "the resilient clients' links to " + now.link().name();
     }
 
     /** The writes follow each other closely. A pool tests a connection that has been idle, and the link would then hold only that test. */

@@ -46,6 +46,20 @@ public record ScriptKeys(Stage stage, MapName map, List<String> names) {
                 .allMatch(put -> put.outcome() == AnswerKind.OK);
     }
 
+    public void getAll(Hands client, Call call) {
+        client.perform(new Request(
+                map,
+                call,
+                Request.ofEach(call, names, () -> new Action.Get(null)).actions()));
+    }
+
+    /** Returns each key by itself. */
+    public List<ScriptKeys> singly() {
+        return names.stream()
+                .map(name -> new ScriptKeys(stage, map, List.of(name)))
+                .toList();
+    }
+
     /** Writes new values with one call for each key. */
     public void putEach(Hands client, Call call) {
         each(client, call, this::put);

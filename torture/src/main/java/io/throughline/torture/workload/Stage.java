@@ -1,5 +1,6 @@
 package io.throughline.torture.workload;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,6 +15,12 @@ public interface Stage {
 
     /** Returns the resilient clients that run now, in Java and in Python. */
     List<Hands> resilient();
+
+    /** Starts a stock client that knows only this address. It reaches all other members directly, and this one too when it reconnects. */
+    Guest newStock(String address);
+
+    /** Starts a resilient client that reads its shards' hosts from this file. Every second one is in Python, if the run has such a client. */
+    Guest newResilient(Path throughlineYaml);
 
     /** Returns a text that it has never returned before, which can be a value or a part of a key's name. */
     String fresh();

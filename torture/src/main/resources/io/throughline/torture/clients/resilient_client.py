@@ -138,8 +138,9 @@ class Calls:
             self._count_or_lock(name, action)
             return False
         by_key = {key_of(text): action for text, action in actions.items()}
-        if call == "GET_ALL":
-            readings = self._maps[map_name].get_all(by_key)
+        if call in ("GET_ALL", "GET_ALL_DIRECT"):
+            get_all = self._maps[map_name].get_all if call == "GET_ALL" else self._maps[map_name].get_all_direct
+            readings = get_all(by_key)
             for key, action in by_key.items():
                 action["seen"] = text_of(key, readings[key].value)
             return any(is_direct(reading.served_by) for reading in readings.values())

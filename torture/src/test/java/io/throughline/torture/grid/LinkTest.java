@@ -11,13 +11,13 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import org.junit.jupiter.api.Test;
 
-final class ShardLinkTest {
+final class LinkTest {
 
     @Test
     void what_was_held_arrives_although_its_sender_has_gone() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (ServerSocket listener = new ServerSocket(0, 0, loopback);
-                ShardLink link = new ShardLink("shard-1")) {
+                Link link = new Link("shard-1")) {
             HostAndPort address = link.to(new HostAndPort(loopback.getHostAddress(), listener.getLocalPort()));
             Socket client = new Socket(loopback, address.port());
             try (Socket server = listener.accept()) {

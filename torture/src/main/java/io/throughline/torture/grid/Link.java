@@ -15,28 +15,29 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The network between clients and the servers of one shard. It can hold back what the clients send, and delivers that later even if they
- * have closed their connections, as a stalled proxy does. Answers always pass, so what it holds is a request that the shard has not
+ * The network between clients and a member, or the servers of one shard. It can hold back what the clients send, and delivers that later even if they
+ * have closed their connections, as a stalled proxy does. Answers always pass, so what it holds is a request that the server has not
  * seen. Thread-safe.
  */
-public final class ShardLink implements AutoCloseable {
+public final class Link implements AutoCloseable {
 
     private static final int CONNECT_MILLIS = 10_000;
 
-    private final String shard;
+    private final String name;
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private boolean holding;
 
-    ShardLink(String shard) {
-        this.shard = shard;
+    /** @param name of the member or the shard */
+    public Link(String name) {
+        this.name = name;
     }
 
-    public String shard() {
-        return shard;
+    public String name() {
+        return name;
     }
 
     /** Returns a new address that leads to this server. */
-    HostAndPort to(HostAndPort server) throws IOException {
+    public HostAndPort to(HostAndPort server) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         ServerSocket listener = new ServerSocket(0, 0, loopback);
         open.add(listener);
@@ -120,7 +121,7 @@ public final class ShardLink implements AutoCloseable {
     }
 
     private Thread start(Runnable work) {
-        return Daemons.start("link-to-" + shard, work);
+        return Daemons.start("link-to-" + name, work);
     }
 
     @Override
@@ -130,7 +131,7 @@ public final class ShardLink implements AutoCloseable {
                 socket.close();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the link to " + shard + " cannot be closed", e);
+            throw new UncheckedIOException("the link to " + name + " cannot be closed", e);
         } finally {
             deliver();
         }
