@@ -104,6 +104,19 @@ final class Deadlines {
         return Spans.endOfGap(inTheWay, write.completed(), EVICTION);
     }
 
+    /**
+     * A client sends a call on one key to the key's owner, unless it has no connection to it. That can happen if a member is struck, or if
+     * the whole machine stands still. The client of {@code late-connection} waits for its new connection.
+     */
+    boolean rerouted(Operation failed, Operation later) {
+        Troubles.OfKey key = troubles.of(failed);
+        return failed.kind() == ClientKind.EMBEDDED
+                || failed.call().locks()
+                || Troubles.goesThroughAnyMember(failed.call())
+                || Stream.of(struckMembers, slowGrid, key.ownerStruck, key.moved, locksOf(failed.key()))
+                        .anyMatch(spans -> spans.overlap(failed.invoked(), later.completed()));
+    }
+
     /** The write lives on in its member until that member is replaced, or until it has worked off its queue. The shard then has to follow. */
     long abandoned(Operation write) {
         Troubles.OfKey key = troubles.of(write);

@@ -47,6 +47,7 @@ final class Judgement {
                 .nearCached(operation -> evidence.nearCached().contains(operation.client()))
                 .evicted(deadlines::evicted)
                 .abandoned(deadlines::abandoned)
+                .rerouted(deadlines::rerouted)
                 .moved(troubles::moved)
                 .memberLost(troubles::ownerLost)
                 .heldUp(operation -> troubles.of(operation).ownerStruck.overlap(operation))

@@ -164,6 +164,18 @@ final class ExcusesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            stall-member member-1 20 29        | GOOD
+            migrated 0 28                      | GOOD
+            late-connection member-1 20 30     | VIOLATED
+            stall-primary shard-1/node-1 20 29 | VIOLATED
+            """)
+    void a_failed_put_overwrites_its_clients_next_one_only_through_another_member(String events, Verdict expected) {
+        assertThat(verdict("reg-0", "p1 put a 20..28 unknown; p1 put b 29..29; p2 get a 60..60", events))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             kill-primary shard-1/node-1 20 40                  | GOOD
             kill-primary shard-2/node-1 20 40                  | VIOLATED
             kill-primary shard-1/node-1 1 10                   | VIOLATED

@@ -4,6 +4,7 @@ import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.OwnTimes;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -30,6 +31,7 @@ public final class Circumstances {
     private Predicate<Operation> fellBack = operation -> false;
     private ToLongFunction<Operation> evicted = operation -> NEVER;
     private ToLongFunction<Operation> abandoned = operation -> NEVER;
+    private BiPredicate<Operation, Operation> rerouted = (failed, later) -> false;
     private Predicate<Operation> moved = operation -> false;
     private Predicate<Operation> memberLost = operation -> false;
     private Predicate<Operation> heldUp = operation -> false;
@@ -104,6 +106,15 @@ public final class Circumstances {
 
     ToLongFunction<Operation> abandoned() {
         return abandoned;
+    }
+
+    /** Whether a stock client's failed write and its later write of the same key may have gone through different members. */
+    public Circumstances rerouted(BiPredicate<Operation, Operation> those) {
+        return with(copy -> copy.rerouted = those);
+    }
+
+    BiPredicate<Operation, Operation> rerouted() {
+        return rerouted;
     }
 
     /** Whether the key's partition may have migrated or changed its owner during an operation. */
@@ -185,6 +196,7 @@ public final class Circumstances {
         copy.fellBack = fellBack;
         copy.evicted = evicted;
         copy.abandoned = abandoned;
+        copy.rerouted = rerouted;
         copy.moved = moved;
         copy.memberLost = memberLost;
         copy.heldUp = heldUp;

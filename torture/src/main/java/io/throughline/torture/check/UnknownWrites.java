@@ -16,6 +16,7 @@ import java.util.Optional;
 final class UnknownWrites {
 
     private final Circumstances circumstances;
+    private final List<Operation> writes;
     private final List<Operation> acknowledged;
 
     /** An old value with a time to live of its own can hide the row for longer than the map's time to live. */
@@ -23,8 +24,9 @@ final class UnknownWrites {
 
     UnknownWrites(List<Operation> history, Circumstances circumstances) {
         this.circumstances = circumstances;
-        this.acknowledged = history.stream()
-                .filter(operation -> operation.outcome() == AnswerKind.OK && mayHaveWritten(operation))
+        this.writes = history.stream().filter(UnknownWrites::mayHaveWritten).toList();
+        this.acknowledged = writes.stream()
+                .filter(operation -> operation.outcome() == AnswerKind.OK)
                 .sorted(Comparator.comparingLong(Operation::completed))
                 .toList();
         this.hasOwnTimesToLive =
@@ -45,7 +47,24 @@ final class UnknownWrites {
     long abandoned(Operation unknown) {
         return unknown.kind().isResilientMap()
                 ? unknown.completed()
-                : circumstances.abandoned().applyAsLong(unknown);
+                : Math.min(circumstances.abandoned().applyAsLong(unknown), overtakenByItsClient(unknown));
+    }
+
+    /** A stock client's failed write comes before its next one through the same member. A write that begins during that one may come first. */
+    private long overtakenByItsClient(Operation unknown) {
+        return acknowledged.stream()
+                .filter(write -> write.client() == unknown.client() && write.invoked() > unknown.completed())
+                .findFirst()
+                .filter(next -> !circumstances.rerouted().test(unknown, next))
+                .map(next -> hasRival(next) ? next.completed() : next.invoked() - 1)
+                .orElse(Step.NEVER_OVER);
+    }
+
+    private boolean hasRival(Operation write) {
+        return writes.stream()
+                .anyMatch(other -> other.id() != write.id()
+                        && other.invoked() >= write.invoked()
+                        && other.invoked() <= write.completed());
     }
 
     Optional<Operation> settledBy(Operation unknown) {
@@ -58,7 +77,7 @@ final class UnknownWrites {
     /** Returns the last moment at which the write can become visible. A stock client's is in the row by its bound, and memory follows. */
     long lastMoment(Operation unknown) {
         long settled = settledBy(unknown).map(Operation::completed).orElse(Step.NEVER_OVER);
-        long abandoned = abandoned(unknown);
+        long abandoned = circumstances.abandoned().applyAsLong(unknown);
         return unknown.kind().isResilientMap() || abandoned == Step.NEVER_OVER || hasOwnTimesToLive
                 ? settled
                 : Math.min(settled, abandoned + circumstances.stalenessOf(unknown));

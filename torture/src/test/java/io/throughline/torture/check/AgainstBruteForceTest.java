@@ -24,7 +24,8 @@ final class AgainstBruteForceTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             List<Operation> history = RandomHistory.of(seed, List.of(ClientKind.PLAIN));
             boolean explained = BruteForce.explains(history);
-            CheckResult result = new HistoryChecker(Circumstances.calm()).check(history, Map.of());
+            CheckResult result =
+                    new HistoryChecker(Circumstances.calm().rerouted((failed, later) -> true)).check(history, Map.of());
             assertThat(result.verdict())
                     .as("seed %d: %s, %s", seed, history, result.findings())
                     .isEqualTo(explained ? Verdict.GOOD : Verdict.VIOLATED);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories with a broken promise; what is found, and the operations that show it. */
 final class BadHistoriesTest {
@@ -233,6 +235,17 @@ final class BadHistoriesTest {
             """);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1 put a 0..10 unknown; p1 put b 20..30; p2 get a 40..50",
+                "p1 remove 0..10 unknown; p1 put b 20..30; p2 get - 40..50",
+                "p1 put a 0..10 unknown; p1 put b 20..30; p2 put c 25..35; p2 put d 40..50; p2 get a 60..70"
+            })
+    void a_stock_clients_failed_write_overwrites_its_later_one(String history) {
+        violated(history);
+    }
+
     @Test
     void an_acknowledged_write_is_not_stored() {
         Finding found = notStored("a", "a", """
@@ -277,6 +290,10 @@ final class BadHistoriesTest {
             text.append("p1 put z%d %d..%d\n".formatted(i, at, at + 10));
         }
         assertThat(bad(Kind.NOT_LINEARIZABLE, text.toString()).operations()).containsExactly(598, 600, 601);
+    }
+
+    private static void violated(String text) {
+        assertThat(WrittenHistory.of(text).checked().verdict()).isEqualTo(Verdict.VIOLATED);
     }
 
     private static Finding bad(Kind kind, String text) {

@@ -50,6 +50,16 @@ final class GoodHistoriesTest {
     }
 
     @Test
+    void a_failed_put_may_overwrite_its_clients_later_one_through_another_member() {
+        good("p1 put a 0..10 unknown moved; p1 put b 20..30; p2 get a 40..50");
+    }
+
+    @Test
+    void a_failed_put_may_take_effect_while_its_clients_next_one_is_under_way() {
+        good("p1 put a 0..10 unknown; p1 put b 20..90; p2 put c 30..40; p2 get a 50..60; p2 get b 100..110");
+    }
+
+    @Test
     void of_two_puts_at_a_time_either_may_be_last() {
         good("""
              p1 put a    0..10

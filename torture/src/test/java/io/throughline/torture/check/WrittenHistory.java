@@ -76,6 +76,7 @@ public record WrittenHistory(List<Operation> operations, Circumstances circumsta
                 Circumstances.calm()
                         .fellBack(operation -> direct.contains(operation.id()))
                         .moved(operation -> moved.contains(operation.id()))
+                        .rerouted((failed, later) -> moved.contains(failed.id()))
                         .memberLost(operation -> lost.contains(operation.id()))
                         .cutOff(operation -> cut.contains(operation.id())));
     }
