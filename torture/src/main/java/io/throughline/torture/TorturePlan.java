@@ -73,6 +73,7 @@ record TorturePlan(
                 Workload.of(kind).stream()
                         .filter(workload -> keys.contains(workload) && !workload.hasOnlyBurstsOf(kind))
                         .filter(workload -> !workload.isScripted())
+                        .filter(workload -> thread == 0 || !workload.needsOneThreadOf(kind))
                         .toList(),
                 ttl,
                 kind == ClientKind.SQL ? SQL_PAUSE : pause,

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One thread of one client. It takes turns at keys that no other thread of this client uses, because a resilient client runs one
- * operation or one burst at a time on a key. Only the groups of keys, which plain clients use, are shared by all threads.
+ * operation or one burst at a time on a key. Only the groups of keys are shared by all threads of a stock client.
  */
 final class Worker implements Runnable {
 
@@ -84,8 +84,10 @@ final class Worker implements Runnable {
         Workload workload = job.workloads().get(random.nextInt(job.workloads().size()));
         int slot = random.nextInt(Workload.SLOTS / THREADS) * THREADS + thread;
         String key = workload.key(slot, clock.now(), job.ttl(), random, () -> fresh(client));
-        boolean readsBackups =
-                job.readsBackups() && workload.isGrouped() && !workload.map().hasHotKeys();
+        boolean readsBackups = job.readsBackups()
+                && workload.isGrouped()
+                && !workload.map().hasHotKeys()
+                && !client.kind().isResilientMap();
         Hands hands = new Hands() {
             @Override
             public List<Operation> perform(Request request) {

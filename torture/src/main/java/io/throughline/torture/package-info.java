@@ -7,7 +7,8 @@
  *       promotion.
  *   <li>{@code --moves} never removes the first two shards, and its tables are small.
  *   <li>Setting the machine's own clock during a run can cause false findings.
- *   <li>{@code lock-keys} and {@code kill-locked} lock only keys of {@code kv}. Calls that ignore locks never write the {@code locked} keys.
+ *   <li>{@code lock-keys} and {@code kill-locked} lock only keys of {@code kv}. Members' calls that ignore locks never write the {@code locked}
+ *       keys.
  *   <li>{@code hold-bytes} strikes only the first two shards. In a run that has it, a resilient client's connection to a dead or silent
  *       server is accepted, and then closed or left unanswered.
  *   <li>{@code revive-primary} starts no member, and no connection to the former primary outlasts the failover.

@@ -193,6 +193,18 @@ final class ExcusesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            delete | kill-primary shard-1/node-1 20 40 | GOOD
+            delete | kill-primary shard-1/node-1 20 25 | VIOLATED
+            remove | kill-primary shard-1/node-1 20 40 | VIOLATED
+            """)
+    void a_transactions_delete_can_miss_a_commit_that_waits_for_a_standby(
+            String call, String events, Verdict expected) {
+        assertThat(verdict("bulk-0", "r1 put a 20..35 unknown; p2 %s 36..36; p2 get a 60..60".formatted(call), events))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             stall-member member-1 20 40 | GOOD
             stall-member member-1 1 10  | VIOLATED
             stall-member member-2 20 40 | VIOLATED

@@ -33,7 +33,7 @@ final class FaultsTortureTest {
                 "--key-format=text",
                 "--value-format=text",
                 "--clients=java,java,resilient",
-                "--keys=reg,mixed,once,hot,hot-count,hot-plain,hot-plain-count,bulk-direct,burst,table-burst");
+                "--keys=reg,mixed,once,hot,hot-count,hot-plain,hot-plain-count,bulk,burst,table-burst");
 
         JsonNode faults = report.path("faults");
         assertThat(faults.findValuesAsText("name"))

@@ -18,8 +18,8 @@ final class NoFaultsTortureTest {
                 "--seed=3",
                 "--key-format=any",
                 "--value-format=any",
-                "--clients=java,java,java,strategy",
-                "--keys=bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,plain-bulk,destroyed");
+                "--clients=java,java,java,resilient,strategy",
+                "--keys=count,bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,plain-bulk,destroyed");
 
         assertThat(report.path("keyFormat").asText()).isEqualTo("any");
         assertThat(report.path("valueFormat").asText()).isEqualTo("any");

@@ -67,8 +67,11 @@ public final class Circumstances {
                 && (memberLost.test(operation) || operation.completed() - operation.invoked() >= MIGRATION_WAITS);
     }
 
+    /** A commit fails if a key that it has read has changed, so a transaction needs no excuse. */
     boolean mayLoseLock(Operation operation) {
-        return operation.call().locks() && (moved.test(operation) || lockTimedOut.test(operation));
+        return operation.call().locks()
+                && !operation.call().commits()
+                && (moved.test(operation) || lockTimedOut.test(operation));
     }
 
     /** Whether Hazelcast may have run this asynchronous call out of its turn, although no write of its key has failed. */

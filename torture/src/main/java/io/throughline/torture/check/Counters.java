@@ -15,12 +15,12 @@ final class Counters {
     private Counters() {}
 
     static Stream<Finding> in(KeyHistory history) {
-        Map<Effect, Operation> first = new HashMap<>();
+        Map<State, Operation> first = new HashMap<>();
         return isOnlyCountedUp(history)
                 ? history.steps()
-                        .filter(step -> step.effect() instanceof Effect.Adds)
-                        .flatMap(step -> Stream.ofNullable(
-                                        first.putIfAbsent(step.effect(), history.operation(step.operation())))
+                        .filter(step -> step.mandatory() && addsOne(step.effect()))
+                        .flatMap(step -> Stream.ofNullable(first.putIfAbsent(
+                                        step.effect().makes().orElseThrow(), history.operation(step.operation())))
                                 .map(earlier -> finding(history, earlier, history.operation(step.operation()))))
                 : Stream.empty();
     }
@@ -28,7 +28,17 @@ final class Counters {
     private static boolean isOnlyCountedUp(KeyHistory history) {
         return history.steps()
                 .filter(Step::changes)
-                .allMatch(step -> step.effect() instanceof Effect.Adds || step.effect() instanceof Effect.AddsUnseen);
+                .allMatch(step -> addsOne(step.effect()) || step.effect() instanceof Effect.AddsUnseen);
+    }
+
+    /** A resilient client counts by compare-and-set. */
+    private static boolean addsOne(Effect effect) {
+        return effect instanceof Effect.Adds
+                || (effect instanceof Effect.Replaces replace
+                        && replace.expected()
+                                .number()
+                                .map(number -> State.of(number + 1))
+                                .equals(replace.makes()));
     }
 
     private static Finding finding(KeyHistory history, Operation earlier, Operation later) {

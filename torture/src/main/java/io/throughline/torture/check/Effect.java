@@ -145,36 +145,6 @@ sealed interface Effect {
         }
     }
 
-    /** Found this number, as an increment does: 0 may be an absent entry. */
-    record Counts(long number) implements Effect {
-
-        @Override
-        public boolean admits(State state) {
-            return state.equals(State.SOME_NUMBER)
-                    || state.number().filter(found -> found == number).isPresent();
-        }
-
-        @Override
-        public State after(State state) {
-            return state.equals(State.SOME_NUMBER) ? State.of(number) : state;
-        }
-
-        @Override
-        public boolean changes() {
-            return false;
-        }
-
-        @Override
-        public Set<State> needs() {
-            return number == 0 ? Set.of(State.ABSENT, State.of(0)) : Set.of(State.of(number));
-        }
-
-        @Override
-        public Effect blind() {
-            return this;
-        }
-    }
-
     record Writes(State value) implements Effect {
 
         @Override
@@ -231,12 +201,12 @@ sealed interface Effect {
         }
     }
 
-    /** An increment that answered with this number. */
+    /** An increment that answered with this number. An absent entry counts as 0. */
     record Adds(long result) implements Effect {
 
         @Override
         public boolean admits(State state) {
-            return new Counts(result - 1).admits(state);
+            return state.equals(State.SOME_NUMBER) || state.number().equals(Optional.of(result - 1));
         }
 
         @Override
@@ -246,7 +216,7 @@ sealed interface Effect {
 
         @Override
         public Set<State> needs() {
-            return new Counts(result - 1).needs();
+            return result == 1 ? Set.of(State.ABSENT, State.of(0)) : Set.of(State.of(result - 1));
         }
 
         @Override
@@ -284,7 +254,7 @@ sealed interface Effect {
         }
     }
 
-    /** An increment without an answer that may have begun from an older number. */
+    /** An increment without an answer in a fragment of a history, which lacks the write before it. */
     record WritesSomeNumber() implements Effect {
 
         @Override

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a hot counter, whose numbers give the order of its increments. Each acknowledged increment has a number of its own, and the counter
@@ -29,8 +28,6 @@ final class HotCounter {
     private final HotHistory history;
     private final List<Operation> observers;
     private final List<Operation> increments;
-    /** The first increment that may have begun from an old number, and so may have set the counter back. */
-    private final @Nullable Operation firstStale;
 
     HotCounter(HotHistory history) {
         this.history = history;
@@ -38,10 +35,6 @@ final class HotCounter {
         this.increments = history.operations().stream()
                 .filter(each -> adds(each) && each.outcome() != AnswerKind.REFUSED)
                 .toList();
-        this.firstStale = increments.stream()
-                .filter(history::mayBeStale)
-                .min(Comparator.comparingLong(Operation::invoked))
-                .orElse(null);
     }
 
     Optional<Finding> violation() {
@@ -60,8 +53,7 @@ final class HotCounter {
     private Optional<Finding> sharedNumber() {
         Map<Long, Operation> byResult = new HashMap<>();
         for (Operation observer : observers) {
-            Operation other =
-                    adds(observer) && !mayBeSetBack(observer) ? byResult.put(number(observer), observer) : null;
+            Operation other = adds(observer) ? byResult.put(number(observer), observer) : null;
             if (other != null) {
                 return history.finding(
                         Kind.LOST_INCREMENT, observer, "got the number that " + Wording.named(other) + " got.", other);
@@ -79,7 +71,7 @@ final class HotCounter {
             }
         }
         for (Operation observer : observers) {
-            Map.Entry<Long, Operation> highest = highestSince.lowerEntry(earliest(observer));
+            Map.Entry<Long, Operation> highest = highestSince.lowerEntry(history.earliest(observer));
             if (highest != null && found(observer) < number(highest.getValue())) {
                 return history.finding(
                         Kind.STALE_READ,
@@ -132,38 +124,16 @@ final class HotCounter {
     private boolean isTooLate(Spare increment, long number) {
         return increment.abandoned() != Step.NEVER_OVER
                 && observers.stream()
-                        .anyMatch(observer ->
-                                earliest(observer) > (adds(observer) ? increment.abandoned() : increment.lastMoment())
-                                        && number(observer) < number
-                                        && !mayHaveBeenHigher(number, observer));
-    }
-
-    /** An owner can die after it has stored increments and before its backups have them. Its successor then counts on from a lower number. */
-    private boolean mayHaveBeenHigher(long number, Operation observer) {
-        return increments.stream()
-                        .anyMatch(each -> each.outcome() == AnswerKind.UNKNOWN
-                                && each.invoked() <= observer.completed()
-                                && history.circumstances().memberLost().test(each))
-                && observers.stream()
-                        .anyMatch(read -> read.kind().isResilientMap()
-                                && read.invoked() <= observer.completed()
-                                && number(read) >= number);
+                        .anyMatch(observer -> history.earliest(observer)
+                                        > (adds(observer) ? increment.abandoned() : increment.lastMoment())
+                                && number(observer) < number);
     }
 
     private Optional<Finding> backwardRead() {
         return history.resilientReads().stream()
-                .flatMap(reads -> history.backwardRead(reads, this::goesBack).stream())
+                .flatMap(reads ->
+                        history.backwardRead(reads, (earlier, later) -> number(later) < number(earlier)).stream())
                 .findFirst();
-    }
-
-    /** A lower number is not an older one if the counter was set back between the two reads. */
-    private boolean goesBack(Operation earlier, Operation later) {
-        if (number(later) >= number(earlier)) {
-            return false;
-        }
-        boolean countedBetween = increments.stream()
-                .anyMatch(each -> each.invoked() <= later.completed() && each.completed() >= earlier.invoked());
-        return !(countedBetween && (mayBeSetBack(later) || mayHaveBeenHigher(number(earlier), later)));
     }
 
     private Optional<Finding> overtaking() {
@@ -171,10 +141,10 @@ final class HotCounter {
             Operation write = null;
             Operation highest = burst.get(0);
             for (Operation call : burst) {
-                if (write != null && found(call) < number(write) && !mayBeSetBack(call)) {
+                if (write != null && found(call) < number(write)) {
                     return history.overtook(call, write);
                 }
-                if (adds(call) && !adds(highest) && found(call) < number(highest) && !mayBeSetBack(call)) {
+                if (adds(call) && !adds(highest) && found(call) < number(highest)) {
                     return history.overtaken(highest, call);
                 }
                 highest = number(call) > number(highest) ? call : highest;
@@ -182,16 +152,6 @@ final class HotCounter {
             }
         }
         return Optional.empty();
-    }
-
-    private boolean mayBeSetBack(Operation observer) {
-        return firstStale != null && firstStale.invoked() <= observer.completed();
-    }
-
-    private long earliest(Operation observer) {
-        return firstStale != null && mayBeSetBack(observer)
-                ? Math.min(history.earliest(firstStale), history.earliest(observer))
-                : history.earliest(observer);
     }
 
     private List<Operation> sorted(ToLongFunction<Operation> moment) {

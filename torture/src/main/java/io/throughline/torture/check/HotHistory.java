@@ -85,7 +85,9 @@ record HotHistory(String key, List<Operation> operations, List<StoredValue> stor
     }
 
     boolean mayBeStale(Operation operation) {
-        return !isRow(operation) && circumstances.cutOff().test(operation);
+        return !isRow(operation)
+                && Obligations.isAnsweredFromMemory(operation)
+                && circumstances.cutOff().test(operation);
     }
 
     /** What this operation found was current at this moment or later. */

@@ -2,12 +2,10 @@ package io.throughline.torture.check;
 
 import io.throughline.torture.check.Effect.Adds;
 import io.throughline.torture.check.Effect.AddsUnseen;
-import io.throughline.torture.check.Effect.Counts;
 import io.throughline.torture.check.Effect.Differs;
 import io.throughline.torture.check.Effect.Reads;
 import io.throughline.torture.check.Effect.Replaces;
 import io.throughline.torture.check.Effect.Writes;
-import io.throughline.torture.check.Effect.WritesSomeNumber;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
@@ -20,7 +18,7 @@ final class Moments {
 
     private final Operation operation;
     private final boolean unknown;
-    private final boolean decidesBehind;
+    private final boolean readsBehind;
     private final boolean mayRunTwice;
     private final boolean mayLoseLock;
     private final long oldest;
@@ -32,7 +30,7 @@ final class Moments {
 
     /**
      * @param firstId id of the first step
-     * @param behind how far what it decides on may be behind, ns; 0 where it decides on what is current
+     * @param behind how far what it reads may be behind, ns; 0 where the row decides
      */
     Moments(
             Operation operation,
@@ -47,7 +45,7 @@ final class Moments {
         this.unknown = operation.outcome() == AnswerKind.UNKNOWN;
         this.lastMoment = unknown ? unknowns.lastMoment(operation) : operation.completed();
         this.abandoned = unknown ? unknowns.abandoned(operation) : Step.NEVER_OVER;
-        this.decidesBehind = behind > 0;
+        this.readsBehind = behind > 0;
         this.oldest = operation.invoked() - behind;
         this.mayRunTwice = circumstances.mayRunTwice(operation);
         this.mayLoseLock = circumstances.mayLoseLock(operation);
@@ -89,8 +87,6 @@ final class Moments {
         Effect replaces = found.size() == 1 ? new Replaces(expected, value) : new Effect.ReplacesOneOf(found, value);
         if (!unknown && !replace.replaced()) {
             readStep(new Differs(expected));
-        } else if (decidesBehind) {
-            writeAfter(readStep(Effect.readsOneOf(found)), new Writes(value));
         } else {
             write(replaces);
         }
@@ -102,23 +98,15 @@ final class Moments {
     }
 
     private void increment(Action.Increment increment) {
-        if (unknown) {
-            write(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
-            return;
-        }
-        if (decidesBehind) {
-            writeAfter(readStep(new Counts(increment.result() - 1)), new Writes(State.of(increment.result())));
-        } else {
-            add(operation.invoked(), true, new Adds(increment.result()), List.of());
-        }
+        write(unknown ? new AddsUnseen() : new Adds(increment.result()));
     }
 
-    /** If a lock is lost, the read and the write are two moments in either order. */
+    /** If a lock is lost or memory is behind, the read and the write are two moments in either order. */
     private void swap(Action.Swap swap) {
         State value = State.of(swap.value());
         if (unknown) {
             write(new Writes(value));
-        } else if (mayLoseLock || decidesBehind) {
+        } else if (mayLoseLock || readsBehind) {
             readStep(new Reads(State.of(swap.seen())));
             write(new Writes(value));
         } else {
@@ -129,33 +117,27 @@ final class Moments {
     /** {@code removeAll} never says which keys it found. A key for which {@code executeOnEntries} has no result is unchanged. */
     private void unreported(Action asked) {
         if (asked instanceof Action.Remove) {
-            add(operation.invoked(), false, new Writes(State.ABSENT), List.of());
+            add(operation.invoked(), false, new Writes(State.ABSENT));
             again(new Writes(State.ABSENT));
         }
     }
 
-    private Step readStep(Effect effect) {
-        return add(oldest, !unknown, effect, List.of());
+    private void readStep(Effect effect) {
+        add(oldest, !unknown, effect);
     }
 
     private void write(Effect effect) {
-        add(operation.invoked(), !unknown, effect, List.of());
+        add(operation.invoked(), !unknown, effect);
         again(effect);
-    }
-
-    private void writeAfter(Step look, Effect effect) {
-        add(operation.invoked(), !unknown, effect, List.of(look.id()));
     }
 
     private void again(Effect effect) {
         if (mayRunTwice) {
-            add(operation.invoked(), false, effect, List.of());
+            add(operation.invoked(), false, effect);
         }
     }
 
-    private Step add(long from, boolean mandatory, Effect effect, List<Integer> after) {
-        Step step = new Step(nextId++, operation.id(), from, lastMoment, mandatory, effect, after, abandoned);
-        steps.add(step);
-        return step;
+    private void add(long from, boolean mandatory, Effect effect) {
+        steps.add(new Step(nextId++, operation.id(), from, lastMoment, mandatory, effect, List.of(), abandoned));
     }
 }

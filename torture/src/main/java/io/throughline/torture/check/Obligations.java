@@ -3,7 +3,6 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
-import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,9 +23,6 @@ final class Obligations {
     private final UnknownWrites unknowns;
     private final Ends ends;
 
-    /** SQL adds only to keys of the user's table, where the row decides every increment. */
-    private final boolean countedBySql;
-
     private final List<Obligation> obligations = new ArrayList<>();
     private final Map<Integer, OwnOrder> orderOfClient = new HashMap<>();
     private final Map<Integer, CacheWrites> writesOfClient = new HashMap<>();
@@ -37,9 +33,6 @@ final class Obligations {
         this.unknowns = new UnknownWrites(history, circumstances);
         this.direct = new DirectWrites(history, circumstances, unknowns);
         this.ends = new Ends(history);
-        this.countedBySql = history.stream()
-                .anyMatch(operation ->
-                        operation.kind() == ClientKind.SQL && operation.action() instanceof Action.Increment);
     }
 
     /**
@@ -70,17 +63,20 @@ final class Obligations {
     }
 
     private long lagOf(Operation operation) {
-        boolean blind = operation.action() instanceof Action.Put || operation.action() instanceof Action.Remove;
-        boolean decidedByTheShard =
-                (countedBySql || DirectWrites.isResilient(operation)) && !(operation.action() instanceof Action.Get);
-        // A write reaches the backups after the owner shows it, and before it is acknowledged.
-        boolean ofBackup = operation.call() == Call.READ_BACKUP;
-        if (blind || decidedByTheShard) {
+        if (!isAnsweredFromMemory(operation)) {
             return 0;
         }
+        // A write reaches the backups after the owner shows it, and before it is acknowledged.
+        boolean ofBackup = operation.call() == Call.READ_BACKUP;
         return ofBackup || circumstances.cutOff().test(operation)
                 ? circumstances.stalenessOf(operation)
                 : direct.lagOf(operation);
+    }
+
+    /** Memory answers a get, also under a lock, and gives a put its old value. The row decides all other calls. */
+    static boolean isAnsweredFromMemory(Operation operation) {
+        boolean reads = operation.action() instanceof Action.Get || operation.action() instanceof Action.Swap;
+        return reads && !operation.call().isDecidedByRow();
     }
 
     private CacheWrites writes(Predicate<Operation> those) {

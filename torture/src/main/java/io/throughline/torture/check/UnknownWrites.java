@@ -18,6 +18,7 @@ final class UnknownWrites {
     private final Circumstances circumstances;
     private final List<Operation> writes;
     private final List<Operation> acknowledged;
+    private final List<Operation> removalsThatMayMiss;
 
     /** An old value with a time to live of its own can hide the row for longer than the map's time to live. */
     private final boolean hasOwnTimesToLive;
@@ -29,6 +30,7 @@ final class UnknownWrites {
                 .filter(operation -> operation.outcome() == AnswerKind.OK)
                 .sorted(Comparator.comparingLong(Operation::completed))
                 .toList();
+        this.removalsThatMayMiss = history.stream().filter(this::mayMiss).toList();
         this.hasOwnTimesToLive =
                 !new Ends(history).areNone() || history.stream().anyMatch(each -> each.call() == Call.SET_LASTING);
     }
@@ -46,8 +48,28 @@ final class UnknownWrites {
 
     long abandoned(Operation unknown) {
         return unknown.kind().isResilientMap()
-                ? unknown.completed()
-                : Math.min(circumstances.abandoned().applyAsLong(unknown), overtakenByItsClient(unknown));
+                ? afterMisses(unknown.completed())
+                : Math.min(circumstances.abandoned().applyAsLong(unknown), afterMisses(overtakenByItsClient(unknown)));
+    }
+
+    /** While a commit waits for a standby, the calls that remove only what they find miss it. So it can come after those. */
+    private long afterMisses(long arrived) {
+        long settled = acknowledged.stream()
+                .filter(write -> write.invoked() > arrived && !mayMiss(write))
+                .mapToLong(Operation::completed)
+                .findFirst()
+                .orElse(Step.NEVER_OVER);
+        return removalsThatMayMiss.stream()
+                .mapToLong(Operation::invoked)
+                .filter(invoked -> invoked <= settled)
+                .reduce(arrived, Math::max);
+    }
+
+    private boolean mayMiss(Operation operation) {
+        boolean removesWhatItFinds = operation.call() == Call.REMOVE_ALL
+                || (operation.action() instanceof Action.Remove
+                        && operation.call().isDecidedByRow());
+        return removesWhatItFinds && circumstances.shardUnwell().test(operation);
     }
 
     /** A stock client's failed write comes before its next one through the same member. A write that begins during that one may come first. */

@@ -64,6 +64,16 @@ public enum Call {
                 || this == ONE_PHASE_XA_TRANSACTION;
     }
 
+    /** Whether what it reads and writes is compared with the row, whatever its action is. */
+    public boolean isDecidedByRow() {
+        return this == EXECUTE_ON_KEY
+                || this == EXECUTE_ON_KEYS
+                || this == EXECUTE_ON_ENTRIES
+                || this == COMPUTE
+                || this == MERGE
+                || commits();
+    }
+
     /** Whether it writes under a lock. */
     public boolean locks() {
         return this == LOCK || this == TRY_LOCK || commits();

@@ -72,8 +72,7 @@ final class TimedKeys {
             long newest = Long.parseLong(key.substring(PREFIX.length(), key.lastIndexOf('-')));
             for (long generation = Math.max(0, newest - GENERATIONS_IN_USE + 1); generation <= newest; generation++) {
                 for (int slot = 0; slot < Workload.SLOTS; slot++) {
-                    actions.put(key(Workload.CACHE_TIMED.prefix(), generation, slot), new Action.Get(null));
-                    actions.put(key(Workload.SHARD_TIMED.prefix(), generation, slot), new Action.Get(null));
+                    actions.put(key(Workload.TIMED.prefix(), generation, slot), new Action.Get(null));
                 }
             }
         }

@@ -5,6 +5,7 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Request;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ enum Turn {
         }
     },
 
-    /** Gets, puts and removes: no condition, so that clients of any kind may share the key. */
+    /** Gets, puts and removes. Only these removes and the fallbacks bypass the members, so most gets must be current. */
     UNCONDITIONAL {
         @Override
         void take(Hands hands, String key, Random random, Supplier<String> fresh) {
@@ -60,11 +61,17 @@ enum Turn {
         }
     },
 
-    /** Counts with an entry processor, and looks now and then. */
+    /** Counts with an entry processor, also in short bursts that share a commit, and looks now and then. */
     COUNTER {
         @Override
         void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, random.nextInt(100) < 70 ? new Action.Increment(0) : new Action.Get(null));
+            int dice = random.nextInt(100);
+            if (dice < 15) {
+                hands.pipeline(Collections.nCopies(
+                        2 + random.nextInt(5), new Request(Call.PIPELINED, Map.of(key, new Action.Increment(0)))));
+            } else {
+                hands.perform(key, dice < 70 ? new Action.Increment(0) : new Action.Get(null));
+            }
         }
     },
 
@@ -72,6 +79,19 @@ enum Turn {
         @Override
         void take(Hands hands, String key, Random random, Supplier<String> fresh) {
             hands.perform(key, new Action.Increment(0));
+        }
+    },
+
+    /** Adds one by compare-and-set, as a client without entry processors does. */
+    COUNT_BY_REPLACE {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            read(hands, key)
+                    .ifPresent(seen -> replace(
+                            hands,
+                            key,
+                            seen.text(),
+                            Long.toString(seen.text() == null ? 1 : Long.parseLong(seen.text()) + 1)));
         }
     },
 
@@ -190,15 +210,38 @@ enum Turn {
         void take(Hands hands, String group, Random random, Supplier<String> fresh) {
             List<String> keys = KeyGroups.keys(group, 3);
             int dice = random.nextInt(100);
-            if (dice < 45) {
+            if (dice < 25) {
                 hands.perform(Request.ofEach(Call.GET_ALL, keys, () -> new Action.Get(null)));
-            } else if (dice < 55) {
+            } else if (dice < 40) {
                 hands.perform(Request.ofEach(Call.PUT_ALL_DIRECT, keys, () -> new Action.Put(fresh.get())));
-            } else if (dice < 80) {
+            } else if (dice < 60) {
                 hands.perform(Request.ofEach(Call.PUT_ALL, keys, () -> new Action.Put(fresh.get())));
             } else {
-                UNCONDITIONAL.take(hands, keys.get(random.nextInt(keys.size())), random, fresh);
+                REGISTER.take(hands, oneOf(group, random), random, fresh);
             }
+        }
+    },
+
+    RESILIENT_SUM {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            COUNT_BY_REPLACE.take(hands, oneOf(group, random), random, fresh);
+        }
+    },
+
+    /** Leaves {@code putAll} out, which ignores the locks of the stock clients. */
+    RESILIENT_LOCKED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            REGISTER.take(hands, oneOf(group, random), random, fresh);
+        }
+    },
+
+    /** Leaves {@code replace} out, which would compare the stored form. */
+    RESILIENT_MASKED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            UNCONDITIONAL.take(hands, oneOf(group, random), random, fresh);
         }
     },
     PUT_DIRECT {
@@ -242,6 +285,25 @@ enum Turn {
 
     /** @param fresh gives a value that no other write has, so that a read tells which write it saw */
     abstract void take(Hands hands, String key, Random random, Supplier<String> fresh);
+
+    /** Returns what a resilient client does on the same keys. It has no entry processors, locks, transactions or whole-map calls. */
+    Turn ofResilientMap() {
+        return switch (this) {
+            case COUNTER, INCREMENT -> COUNT_BY_REPLACE;
+            case BULK, PLAIN, REJECTED -> RESILIENT_BULK;
+            case SUM -> RESILIENT_SUM;
+            case LOCKED, XA -> RESILIENT_LOCKED;
+            case MASKED -> RESILIENT_MASKED;
+            case HOT_REGISTER, HOT_COUNTER -> HOT_READ;
+            case TIMED_OR_WHOLE_MAP -> TIMED;
+            default -> this;
+        };
+    }
+
+    /** Every group has at least two keys. */
+    private static String oneOf(String group, Random random) {
+        return KeyGroups.keys(group, 2).get(random.nextInt(2));
+    }
 
     /** @param text null where the key is absent */
     private record Seen(@Nullable String text) {}

@@ -14,70 +14,63 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A kind of keys, what is done with them, and who does it. Who decides on a condition differs: plain clients and members by
- * what memory holds, the resilient maps in the shard. Each is sound among its own, and mixing them is not promised to be
- * (docs/reference/limits.md), so keys with conditions belong to one circle or the other.
+ * A kind of keys, and what is done with them. Stock clients, embedded members and resilient clients share the keys, and each makes the
+ * calls that it has.
  */
 public enum Workload {
-    CACHE_REGISTER("reg", Circle.CACHE, Turn.REGISTER),
-    CACHE_LIST("list", Circle.CACHE, Turn.LIST),
-    CACHE_COUNTER("count", Circle.CACHE, Turn.COUNTER),
-    CLAIM("claim", Circle.CACHE, Turn.CLAIM),
-    SHARD_REGISTER("reg-direct", Circle.SHARD, Turn.REGISTER),
-    SHARD_LIST("list-direct", Circle.SHARD, Turn.LIST),
-    SHARED_REGISTER("mixed", Circle.ALL, Turn.UNCONDITIONAL),
-    ONCE("once", Circle.ALL, Turn.ONCE),
-    BULK("bulk", Circle.CACHE, Turn.BULK),
-    SHARD_BULK("bulk-direct", Circle.SHARD, Turn.RESILIENT_BULK),
+    REGISTER("reg", Turn.REGISTER),
+    LIST("list", Turn.LIST),
+    COUNTER("count", Turn.COUNTER),
+    CLAIM("claim", Turn.CLAIM),
+    SHARED_REGISTER("mixed", Turn.UNCONDITIONAL),
+    ONCE("once", Turn.ONCE),
+    BULK("bulk", Turn.BULK),
     /** Resilient clients only read the hot keys, so no write bypasses the cache and nothing excuses an old value. */
-    HOT_REGISTER("hot", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT),
-    HOT_COUNTER("hot-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT),
-    HOT_PLAIN_REGISTER("hot-plain", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT_PLAIN),
-    HOT_PLAIN_COUNTER("hot-plain-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT_PLAIN),
+    HOT_REGISTER("hot", Turn.HOT_REGISTER, MapName.HOT),
+    HOT_COUNTER("hot-count", Turn.HOT_COUNTER, MapName.HOT),
+    HOT_PLAIN_REGISTER("hot-plain", Turn.HOT_REGISTER, MapName.HOT_PLAIN),
+    HOT_PLAIN_COUNTER("hot-plain-count", Turn.HOT_COUNTER, MapName.HOT_PLAIN),
     /**
      * One thread of each resilient Java client sends {@link Bursts} to these keys, and all other clients make single calls. The map with the
      * interceptor has none, because its calls wait for a stalled member and would stop the bursts just when puts fall back.
      */
-    BURST("burst", Circle.ALL, Turn.UNCONDITIONAL),
-    TABLE_BURST("table-burst", Circle.ALL, Turn.UNCONDITIONAL, MapName.ORDERS),
-    PLAIN_BURST("plain-burst", Circle.ALL, Turn.UNCONDITIONAL, MapName.PLAIN),
-    SUM("sum", Circle.CACHE, Turn.SUM),
-    LOCKED("locked", Circle.CACHE, Turn.LOCKED),
+    BURST("burst", Turn.UNCONDITIONAL),
+    TABLE_BURST("table-burst", Turn.UNCONDITIONAL, MapName.ORDERS),
+    PLAIN_BURST("plain-burst", Turn.UNCONDITIONAL, MapName.PLAIN),
+    SUM("sum", Turn.SUM),
+    LOCKED("locked", Turn.LOCKED),
     /** {@code StringPartitioningStrategy} chooses the partition by what follows the {@code @} in these keys. */
-    ROUTED("routed", Circle.STRATEGY, Turn.ROUTED),
-    CACHE_TIMED("timed", Circle.CACHE, Turn.TIMED_OR_WHOLE_MAP, MapName.TIMED),
-    SHARD_TIMED("timed-direct", Circle.SHARD, Turn.TIMED, MapName.TIMED),
-    CACHE_TABLE("table", Circle.CACHE, Turn.REGISTER, MapName.ORDERS),
-    SHARD_TABLE("table-direct", Circle.SHARD, Turn.REGISTER, MapName.ORDERS),
-    SHARED_TABLE("table-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.ORDERS),
-    TABLE_ONCE("table-once", Circle.ALL, Turn.ONCE, MapName.ORDERS),
-    TABLE_CLAIM("table-claim", Circle.CACHE, Turn.CLAIM, MapName.ORDERS),
-    TABLE_BULK("table-bulk", Circle.CACHE, Turn.BULK, MapName.ORDERS),
-    CACHE_PATTERN("pattern", Circle.CACHE, Turn.REGISTER, MapName.CARTS),
-    SHARD_PATTERN("pattern-direct", Circle.SHARD, Turn.REGISTER, MapName.CARTS),
-    SHARED_PATTERN("pattern-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.CARTS),
-    PATTERN_ONCE("pattern-once", Circle.ALL, Turn.ONCE, MapName.CARTS),
-    PATTERN_BULK("pattern-bulk", Circle.CACHE, Turn.BULK, MapName.CARTS),
-    XA("xa", Circle.CACHE, Turn.XA),
-    TABLE_REJECTED("table-rejected", Circle.CACHE, Turn.REJECTED, MapName.ORDERS),
-    MASKED_BULK("masked-bulk", Circle.CACHE, Turn.MASKED, MapName.MASKED),
-    SHARED_MASKED("masked-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.MASKED),
-    SHARD_PLAIN("plain-direct", Circle.SHARD, Turn.REGISTER, MapName.PLAIN),
-    SHARED_PLAIN("plain-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.PLAIN),
-    PLAIN_ONCE("plain-once", Circle.ALL, Turn.ONCE, MapName.PLAIN),
-    PLAIN_BULK("plain-bulk", Circle.CACHE, Turn.PLAIN, MapName.PLAIN),
+    ROUTED("routed", Users.STRATEGY, Turn.ROUTED, MapName.KV),
+    TIMED("timed", Turn.TIMED_OR_WHOLE_MAP, MapName.TIMED),
+    TABLE("table", Turn.REGISTER, MapName.ORDERS),
+    SHARED_TABLE("table-mixed", Turn.UNCONDITIONAL, MapName.ORDERS),
+    TABLE_ONCE("table-once", Turn.ONCE, MapName.ORDERS),
+    TABLE_CLAIM("table-claim", Turn.CLAIM, MapName.ORDERS),
+    TABLE_BULK("table-bulk", Turn.BULK, MapName.ORDERS),
+    PATTERN("pattern", Turn.REGISTER, MapName.CARTS),
+    SHARED_PATTERN("pattern-mixed", Turn.UNCONDITIONAL, MapName.CARTS),
+    PATTERN_ONCE("pattern-once", Turn.ONCE, MapName.CARTS),
+    PATTERN_BULK("pattern-bulk", Turn.BULK, MapName.CARTS),
+    XA("xa", Turn.XA),
+    TABLE_REJECTED("table-rejected", Turn.REJECTED, MapName.ORDERS),
+    MASKED_BULK("masked-bulk", Turn.MASKED, MapName.MASKED),
+    SHARED_MASKED("masked-mixed", Turn.UNCONDITIONAL, MapName.MASKED),
+    PLAIN("plain", Turn.REGISTER, MapName.PLAIN),
+    SHARED_PLAIN("plain-mixed", Turn.UNCONDITIONAL, MapName.PLAIN),
+    PLAIN_ONCE("plain-once", Turn.ONCE, MapName.PLAIN),
+    PLAIN_BULK("plain-bulk", Turn.PLAIN, MapName.PLAIN),
     /** A client listens to the plain map, and has a query cache of it. These keys are soon left alone, so that the cache must catch up. */
-    WATCHED("watched", Circle.ALL, Turn.WRITE, MapName.PLAIN),
+    WATCHED("watched", Turn.WRITE, MapName.PLAIN),
     /** Only {@link OwnTimeScripts} use these two kinds. */
-    IDLE("idle", Circle.ALL, Turn.READ, MapName.PLAIN),
+    IDLE("idle", Turn.READ, MapName.PLAIN),
     /** A long time to live changes how its whole partition is evicted, so these entries stay out of the map with the default settings. */
-    LASTING("lasting", Circle.ALL, Turn.READ, MapName.CARTS),
-    DESTROYED("destroyed", Circle.CACHE, Turn.DESTROYED, MapName.DESTROYED),
-    /** Here the row decides, so a program that adds by SQL can take part. */
-    TABLE_COUNTER("table-count", Circle.ROW, Turn.INCREMENT, MapName.ORDERS),
+    LASTING("lasting", Turn.READ, MapName.CARTS),
+    DESTROYED("destroyed", Users.STOCK, Turn.DESTROYED, MapName.DESTROYED),
+    /** A program that adds by SQL takes part. */
+    TABLE_COUNTER("table-count", Users.WITH_SQL, Turn.INCREMENT, MapName.ORDERS),
     /** These keys are read often and written rarely, because only an entry that outlasts its time to live can show a missed change. */
-    SQL("sql", Circle.SQL, Turn.READ),
-    TABLE_SQL("table-sql", Circle.SQL, Turn.READ, MapName.ORDERS);
+    SQL("sql", Users.WITH_SQL, Turn.READ, MapName.KV),
+    TABLE_SQL("table-sql", Users.WITH_SQL, Turn.READ, MapName.ORDERS);
 
     /** Keys of a kind at a time. */
     public static final int SLOTS = 8;
@@ -105,36 +98,38 @@ public enum Workload {
     private static final Set<Turn> GROUPED =
             Set.of(Turn.BULK, Turn.SUM, Turn.LOCKED, Turn.XA, Turn.REJECTED, Turn.MASKED, Turn.PLAIN, Turn.DESTROYED);
 
-    private enum Circle {
-        CACHE,
-        SHARD,
-        STRATEGY,
-        SQL,
-        ROW,
-        ALL;
+    private enum Users {
+        APPLICATIONS,
+        WITH_SQL,
+        STOCK,
+        STRATEGY;
 
-        boolean takes(ClientKind kind) {
+        boolean include(ClientKind kind) {
             return switch (kind) {
-                case PLAIN, EMBEDDED -> this == CACHE || this == ROW || this == ALL || this == SQL;
-                case RESILIENT, PYTHON -> this == SHARD || this == ALL || this == SQL;
+                case PLAIN, EMBEDDED -> this != STRATEGY;
+                case RESILIENT, PYTHON -> this == APPLICATIONS || this == WITH_SQL;
                 case STRATEGY -> this == STRATEGY;
-                case SQL -> this == SQL || this == ROW;
+                case SQL -> this == WITH_SQL;
             };
         }
     }
 
     private final String prefix;
-    private final Circle circle;
+    private final Users users;
     private final Turn turn;
     private final MapName map;
 
-    Workload(String prefix, Circle circle, Turn turn) {
-        this(prefix, circle, turn, MapName.KV);
+    Workload(String prefix, Turn turn) {
+        this(prefix, turn, MapName.KV);
     }
 
-    Workload(String prefix, Circle circle, Turn turn, MapName map) {
+    Workload(String prefix, Turn turn, MapName map) {
+        this(prefix, Users.APPLICATIONS, turn, map);
+    }
+
+    Workload(String prefix, Users users, Turn turn, MapName map) {
         this.prefix = prefix;
-        this.circle = circle;
+        this.users = users;
         this.turn = turn;
         this.map = map;
     }
@@ -162,7 +157,7 @@ public enum Workload {
     /** In which this kind of client takes part. */
     public static List<Workload> of(ClientKind kind) {
         return Stream.of(values())
-                .filter(workload -> workload.circle.takes(kind))
+                .filter(workload -> workload.users.include(kind))
                 .toList();
     }
 
@@ -177,6 +172,11 @@ public enum Workload {
     /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
     public boolean isGrouped() {
         return map.hasHotKeys() || GROUPED.contains(turn);
+    }
+
+    /** Whether only one thread of this kind of client may use these keys, because the checker orders a resilient client's writes of a key. */
+    public boolean needsOneThreadOf(ClientKind kind) {
+        return kind.isResilientMap() && GROUPED.contains(turn);
     }
 
     /** Whether a script uses these keys, in place of the clients' random turns. */
@@ -199,7 +199,7 @@ public enum Workload {
 
     /** Whether this kind of client sends bursts of pipelined calls to these keys. */
     public boolean hasBurstsOf(ClientKind kind) {
-        return (map.hasHotKeys() && Circle.CACHE.takes(kind)) || hasOnlyBurstsOf(kind);
+        return (map.hasHotKeys() && isStock(kind)) || hasOnlyBurstsOf(kind);
     }
 
     /** Whether only this client's thread for bursts may use these keys, because the checker orders a resilient client's turns on a key. */
@@ -218,7 +218,7 @@ public enum Workload {
         if (turn == Turn.ONCE) {
             return prefix + "-" + fresh.get();
         }
-        if (circle == Circle.SQL) {
+        if (isChangedBySql()) {
             // The slots change their keys at different times, so that a fault always meets some old entries.
             return prefix + "-" + (now + slot * SQL_GENERATION_NANOS / SLOTS) / SQL_GENERATION_NANOS + "-" + slot;
         }
@@ -231,7 +231,7 @@ public enum Workload {
         if (this == ROUTED) {
             return lasting(slot, now).replaceFirst("-", "@");
         }
-        if (this == CACHE_TIMED || this == SHARD_TIMED) {
+        if (this == TIMED) {
             return TimedKeys.key(prefix, slot, now, random);
         }
         if (isGrouped()) {
@@ -278,21 +278,27 @@ public enum Workload {
     }
 
     private Turn nextTurn(ClientKind kind, Random random) {
-        if (circle == Circle.SQL) {
-            boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
+        if (isChangedBySql()) {
+            boolean writes = kind == ClientKind.SQL || (isStock(kind) && random.nextInt(WRITE_EVERY) == 0);
             return writes ? Turn.WRITE : turn;
         }
-        if (map.hasHotKeys() && !hasBurstsOf(kind)) {
-            return Turn.HOT_READ;
-        }
-        if (this == WATCHED && Circle.SHARD.takes(kind) && random.nextBoolean()) {
+        if (this == WATCHED && kind.isResilientMap() && random.nextBoolean()) {
             return Turn.PUT_DIRECT;
         }
-        if (this == SHARED_PLAIN && Circle.CACHE.takes(kind) && random.nextInt(EVICT_EVERY) == 0) {
+        if (this == SHARED_PLAIN && isStock(kind) && random.nextInt(EVICT_EVERY) == 0) {
             return Turn.EVICT;
         }
-        boolean invalid =
-                circle != Circle.ROW && map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0;
-        return invalid ? Turn.INVALID : turn;
+        if (this != TABLE_COUNTER && map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0) {
+            return Turn.INVALID;
+        }
+        return kind.isResilientMap() ? turn.ofResilientMap() : turn;
+    }
+
+    private boolean isChangedBySql() {
+        return this == SQL || this == TABLE_SQL;
+    }
+
+    private static boolean isStock(ClientKind kind) {
+        return kind == ClientKind.PLAIN || kind == ClientKind.EMBEDDED;
     }
 }

@@ -222,6 +222,32 @@ final class BadHistoriesTest {
             """);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"replace 1 c yes", "replace 50 c no", "inc 2", "process 1 c", "update 1 c"})
+    void a_stock_call_decides_on_an_old_value(String call) {
+        violated("p1 put 1 0..10; r2 put 50 20..30 direct; p1 %s 100..110".formatted(call));
+        violated("p1 put 1 0..10; r2 replace 1 50 yes 20..30; e1 %s 100..110".formatted(call));
+        violated("p1 put 1 0..10; p2 put 50 20..30; p1 %s 100..110 cut".formatted(call));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1 put a 0..10; r2 remove 20..30; p1 replace a c yes 100..110",
+                "p1 put a 0..10; r2 remove 20..30; p1 replace - c no 100..110",
+                "r2 replace - b yes 20..30; p1 replace - c yes 100..110",
+                "p1 inc 1 0..10; r2 put 50 20..30 direct; p1 inc 0 100..110 unknown; p1 get 7 200..210",
+                "p1 put a 0..10; p1 update a b 20..50 moved lost; p2 swap a c 30..40"
+            })
+    void a_fallback_or_a_lost_lock_hides_a_change_from_a_stock_call(String history) {
+        violated(history);
+    }
+
+    @Test
+    void a_stock_client_and_a_resilient_one_count_to_the_same_number() {
+        bad(Kind.LOST_INCREMENT, "p1 inc 1 0..10; r2 replace 1 2 yes 20..30; p1 inc 2 40..50");
+    }
+
     @Test
     void a_write_without_an_answer_takes_effect_twice() {
         bad(Kind.NOT_LINEARIZABLE, """

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories that keep every promise. */
 final class GoodHistoriesTest {
@@ -135,30 +137,10 @@ final class GoodHistoriesTest {
              """);
     }
 
-    @Test
-    void a_plain_condition_may_decide_on_what_a_fallback_has_replaced() {
-        good("""
-             p1 put a               0..10
-             r2 put b              20..30 direct
-             p1 replace a c yes   100..110
-             p1 get c             200..210
-             """);
-        good("""
-             p1 put a               0..10
-             r2 put b              20..30 direct
-             p1 replace b c no    100..110
-             r2 get b             200..210
-             """);
-    }
-
-    @Test
-    void a_plain_increment_may_count_on_from_what_a_fallback_has_replaced() {
-        good("""
-             p1 inc 1       0..10
-             r2 put 50     20..30 direct
-             p1 inc 2     100..110
-             p1 get 2     200..210
-             """);
+    @ParameterizedTest
+    @ValueSource(strings = {"swap a c", "locked a c"})
+    void a_put_and_a_get_under_a_lock_may_return_what_a_fallback_has_replaced(String call) {
+        good("p1 put a 0..10; r2 put b 20..30 direct; p1 %s 100..110; p1 get c 200..210".formatted(call));
     }
 
     @Test

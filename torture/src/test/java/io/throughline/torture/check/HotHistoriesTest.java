@@ -32,8 +32,9 @@ final class HotHistoriesTest {
             p1 inc 2 0..5 moved                                            | 2 | EXTRA_INCREMENT
             e1 inc 2 0..5 moved                                            | 2 | EXTRA_INCREMENT
             e1 inc 2 0..5 moved lost                                       | 2 | EXTRA_INCREMENT
-            p1 inc 1 0..5; p2 inc 1 6..7 cut                               | 1 |
-            p1 inc 1 0..5; p2 inc 1 6000..6001 cut                         | 1 | STALE_READ
+            p1 inc 1 0..5; p2 inc 1 6..7 cut                               | 1 | LOST_INCREMENT
+            p1 inc 1 0..5; p2 get - 6..7 cut                               | 1 |
+            p1 inc 1 0..5; p2 get - 6000..6001 cut                         | 1 | STALE_READ
             p1 inc 2 0..5; p1 inc 1 0..5                                   | 2 | OVERTAKEN_WRITE
             p1 inc 2 0..5 moved; p1 inc 1 0..5 moved                       | 2 |
             p1 put a 0..1; p1 put b 2..5; p1 get a 2..5                    | b | OVERTAKEN_WRITE

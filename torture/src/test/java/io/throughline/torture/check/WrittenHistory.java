@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * p1 size 1         24..25          size returned 1
  * p1 commit e       26..27          a transaction wrote e
  * p1 locked e f     28..29          lock, a get that returned e, a set of f, and unlock
+ * p1 update f g     29..30          a transaction read f for update, and wrote g
+ * p1 process g g    29..30          an entry processor found one value, and wrote the other
+ * p1 delete         29..30          a transaction deleted it
  * r2 load g         30..31 direct   putAllDirect
  * p1 idle h         32..33          a set with a max-idle time of 4,000 ms
  * </pre>
@@ -128,7 +131,8 @@ public record WrittenHistory(List<Operation> operations, Circumstances circumsta
             case "load" -> Call.PUT_ALL_DIRECT;
             case "idle" -> Call.SET_MAX_IDLE;
             case "size" -> Call.SIZE;
-            case "commit" -> Call.TRANSACTION;
+            case "commit", "update", "delete" -> Call.TRANSACTION;
+            case "process" -> Call.EXECUTE_ON_KEY;
             case "locked" -> Call.LOCK;
             default -> Call.SINGLE;
         };
@@ -149,8 +153,8 @@ public record WrittenHistory(List<Operation> operations, Circumstances circumsta
             case "get", "backup", "list" -> new Action.Get(value(words[0]));
             case "put", "commit", "load", "idle" -> new Action.Put(words[0], ttl(words, 1));
             case "size" -> new Action.Count(Integer.parseInt(words[0]));
-            case "remove" -> new Action.Remove();
-            case "swap", "locked" -> new Action.Swap(value(words[0]), words[1]);
+            case "remove", "delete" -> new Action.Remove();
+            case "swap", "locked", "update", "process" -> new Action.Swap(value(words[0]), words[1]);
             case "removeAll" -> new Action.Unreported(new Action.Remove());
             case "passed" -> new Action.Unreported(new Action.Swap(null, words[0]));
             case "inc" -> new Action.Increment(Long.parseLong(words[0]));

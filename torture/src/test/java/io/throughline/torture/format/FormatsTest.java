@@ -64,9 +64,10 @@ final class FormatsTest {
     void keys_of_any_type_suit_the_workload_and_its_clients() {
         KeyTable keys = new KeyTable(KeyFormat.ANY, List.of(ClientKind.PLAIN, ClientKind.PYTHON));
 
-        assertThat(types(keys, "reg")).containsOnly("string", "long", "uuid", "compact", "aware");
-        assertThat(types(keys, "bulk")).containsOnly("string", "long", "uuid", "aware");
-        assertThat(types(keys, "reg-direct")).containsOnly("string", "long", "uuid", "compact");
+        assertThat(types(new KeyTable(KeyFormat.ANY, JAVA), "reg"))
+                .containsOnly("string", "long", "uuid", "compact", "aware");
+        assertThat(types(keys, "destroyed")).containsOnly("string", "long", "uuid", "aware");
+        assertThat(types(keys, "reg")).containsOnly("string", "long", "uuid", "compact");
         assertThat(types(keys, "routed")).containsOnly("string");
         assertThat(types(keys, "table-mixed")).containsOnly("long");
         assertThat(new KeyTable(KeyFormat.TEXT, JAVA).key("table-mixed-0-1")).startsWith("[");

@@ -92,7 +92,7 @@ enum Sabotage {
 
     /** A resilient client's single eviction counts as an application's, and deletes the row of a plain map. */
     EVICTION_MARK(
-            Run.of("none").with(3, "resilient", "plain-direct"),
+            Run.of("none").with(3, "resilient", "plain"),
             List.of(),
             new EmptyMethod("io/throughline/mapstore/hazelcast/access/ClientEvictor", "takesMessages"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/access/CopyEviction", "isMarked")),

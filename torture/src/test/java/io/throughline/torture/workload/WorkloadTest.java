@@ -79,7 +79,7 @@ final class WorkloadTest {
 
     @Test
     void no_value_is_written_twice() {
-        for (Workload workload : EnumSet.range(Workload.CACHE_REGISTER, Workload.ONCE)) {
+        for (Workload workload : EnumSet.range(Workload.REGISTER, Workload.ONCE)) {
             Set<String> written = new HashSet<>();
             for (Operation operation : turns(workload, 1_000).operations) {
                 if (operation.action() instanceof Action.Put put) {
@@ -97,7 +97,7 @@ final class WorkloadTest {
 
     @Test
     void a_register_meets_every_action_but_the_counter() {
-        assertThat(turns(Workload.CACHE_REGISTER, 1_000).operations)
+        assertThat(turns(Workload.REGISTER, 1_000).operations)
                 .extracting(operation -> operation.action().getClass().getSimpleName())
                 .contains("Get", "Put", "Remove", "ReplaceIfSame")
                 .doesNotContain("Increment");
@@ -105,18 +105,16 @@ final class WorkloadTest {
 
     @Test
     void a_list_holds_everything_that_was_appended_in_its_order() {
-        OneKey hands = turns(Workload.CACHE_LIST, 5);
+        OneKey hands = turns(Workload.LIST, 5);
 
         assertThat(hands.value).isEqualTo("v1,v2,v3,v4,v5");
     }
 
     @Test
-    void keys_with_conditions_belong_to_one_circle() {
+    void stock_and_resilient_clients_share_their_keys() {
         assertThat(Workload.of(ClientKind.PLAIN))
-                .doesNotContainAnyElementsOf(Workload.of(ClientKind.RESILIENT).stream()
-                        .filter(workload -> turns(workload, 1_000).operations.stream()
-                                .anyMatch(operation -> operation.action() instanceof Action.ReplaceIfSame))
-                        .toList());
+                .filteredOn(workload -> workload != Workload.DESTROYED)
+                .isEqualTo(Workload.of(ClientKind.RESILIENT));
         assertThat(Workload.of(ClientKind.EMBEDDED)).isEqualTo(Workload.of(ClientKind.PLAIN));
         assertThat(Workload.of(ClientKind.PYTHON)).isEqualTo(Workload.of(ClientKind.RESILIENT));
     }
@@ -158,9 +156,9 @@ final class WorkloadTest {
 
     @Test
     void keys_give_way_to_new_ones() {
-        String early = Workload.CACHE_REGISTER.lasting(3, 0);
-        assertThat(Workload.CACHE_REGISTER.lasting(3, 19_000_000_000L)).isEqualTo(early);
-        assertThat(Workload.CACHE_REGISTER.lasting(3, 20_000_000_000L)).isNotEqualTo(early);
-        assertThat(Workload.CACHE_REGISTER.lasting(4, 0)).isNotEqualTo(early);
+        String early = Workload.REGISTER.lasting(3, 0);
+        assertThat(Workload.REGISTER.lasting(3, 19_000_000_000L)).isEqualTo(early);
+        assertThat(Workload.REGISTER.lasting(3, 20_000_000_000L)).isNotEqualTo(early);
+        assertThat(Workload.REGISTER.lasting(4, 0)).isNotEqualTo(early);
     }
 }
