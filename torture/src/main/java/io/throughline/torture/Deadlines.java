@@ -25,6 +25,9 @@ final class Deadlines {
     /** A client sends an eviction again 1.2 s after it has failed. */
     private static final long EVICTION = 2_000_000_000L;
 
+    /** The promised 5 s, and 2 s for the lease that a member may still hold when the clients see it leave. */
+    private static final long CUTOFF = 7_000_000_000L;
+
     private static final long SLOW = 1_000_000_000L;
 
     /** The members give back the locks of a client that has gone after a minute, and a lease is shorter. */
@@ -117,16 +120,32 @@ final class Deadlines {
                         .anyMatch(spans -> spans.overlap(failed.invoked(), later.completed()));
     }
 
-    /** The write lives on in its member until that member is replaced, or until it has worked off its queue. The shard then has to follow. */
-    long abandoned(Operation write) {
-        Troubles.OfKey key = troubles.of(write);
+    /**
+     * A write has a cutoff, which counts from its member's report of the failure or from that member's expulsion, whatever the shard does.
+     * A call with several keys can fail before all its writes have.
+     */
+    long lastArrival(Operation write) {
+        OptionalLong replaced = ownerReplaced(write);
+        if (write.call() == Call.PUT_ALL || (replaced.isEmpty() && rerouted(write, write))) {
+            return Circumstances.NEVER;
+        }
+        return Math.max(write.completed(), replaced.orElse(0)) + CUTOFF;
+    }
+
+    private OptionalLong ownerReplaced(Operation write) {
         List<Harm> ofMembers =
                 troubles.harmsDuring(write).filter(Harm::isOfMember).toList();
-        OptionalLong replaced = ofMembers.size() == 1
+        return ofMembers.size() == 1
                         && !Troubles.goesThroughAnyMember(write.call())
                         && write.kind() != ClientKind.EMBEDDED
                 ? troubles.ownerReplaced(write, ofMembers.get(0))
                 : OptionalLong.empty();
+    }
+
+    /** The write lives on in its member until that member is replaced, or until it has worked off its queue. The shard then has to follow. */
+    long abandoned(Operation write) {
+        Troubles.OfKey key = troubles.of(write);
+        OptionalLong replaced = ownerReplaced(write);
         List<Spans> inTheWay =
                 new ArrayList<>(List.of(slowGrid, slowPartition(write), locksOf(write.key()), key.shardUnwell));
         if (replaced.isEmpty()) {

@@ -47,6 +47,7 @@ final class Judgement {
                 .nearCached(operation -> evidence.nearCached().contains(operation.client()))
                 .evicted(deadlines::evicted)
                 .abandoned(deadlines::abandoned)
+                .lastArrival(deadlines::lastArrival)
                 .rerouted(deadlines::rerouted)
                 .moved(troubles::moved)
                 .memberLost(troubles::ownerLost)

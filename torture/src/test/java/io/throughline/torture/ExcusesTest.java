@@ -154,12 +154,21 @@ final class ExcusesTest {
             stall-member member-1 20 29                   | VIOLATED
             stall-member member-1 20 50; lost member-1 31 | VIOLATED
             stall-member member-1 20 50; lost member-1 39 | GOOD
-            stall-primary shard-1/node-1 20 39            | GOOD
-            stall-primary shard-2/node-1 20 39            | VIOLATED
+            stall-primary shard-1/node-1 20 39            | VIOLATED
+            stall-member member-1 20 50; lost member-1 31; stall-primary shard-1/node-1 20 39 | VIOLATED
             """)
     void a_failed_put_ends_when_its_member_is_replaced_or_well(String events, Verdict expected) {
         assertThat(verdict("reg-0", "p1 put a 20..28 unknown; p2 put b 40..40; p2 get a 60..60", events))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void a_failed_put_that_holds_its_rows_lock_appears_when_its_shard_is_well() {
+        assertThat(verdict(
+                        "reg-0",
+                        "p1 put a 20..28 unknown; p2 get - 50..50; p2 get a 60..60",
+                        "stall-primary shard-1/node-1 20 55"))
+                .isEqualTo(Verdict.GOOD);
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ public final class Circumstances {
     private Predicate<Operation> fellBack = operation -> false;
     private ToLongFunction<Operation> evicted = operation -> NEVER;
     private ToLongFunction<Operation> abandoned = operation -> NEVER;
+    private ToLongFunction<Operation> lastArrival = operation -> NEVER;
     private BiPredicate<Operation, Operation> rerouted = (failed, later) -> false;
     private Predicate<Operation> moved = operation -> false;
     private Predicate<Operation> memberLost = operation -> false;
@@ -102,13 +103,22 @@ public final class Circumstances {
         return evicted;
     }
 
-    /** From when a stock client's unknown write can no longer reach its row. */
+    /** By when a stock client's unknown write is visible in its row, if it ever is. */
     public Circumstances abandoned(ToLongFunction<Operation> moment) {
         return with(copy -> copy.abandoned = moment);
     }
 
     ToLongFunction<Operation> abandoned() {
         return abandoned;
+    }
+
+    /** By when a stock client's unknown write holds its row's lock, if it ever does. Its commit may still wait for a standby then. */
+    public Circumstances lastArrival(ToLongFunction<Operation> moment) {
+        return with(copy -> copy.lastArrival = moment);
+    }
+
+    ToLongFunction<Operation> lastArrival() {
+        return lastArrival;
     }
 
     /** Whether a stock client's failed write and its later write of the same key may have gone through different members. */
@@ -199,6 +209,7 @@ public final class Circumstances {
         copy.fellBack = fellBack;
         copy.evicted = evicted;
         copy.abandoned = abandoned;
+        copy.lastArrival = lastArrival;
         copy.rerouted = rerouted;
         copy.moved = moved;
         copy.memberLost = memberLost;

@@ -47,9 +47,11 @@ final class UnknownWrites {
     }
 
     long abandoned(Operation unknown) {
-        return unknown.kind().isResilientMap()
-                ? afterMisses(unknown.completed())
-                : Math.min(circumstances.abandoned().applyAsLong(unknown), afterMisses(overtakenByItsClient(unknown)));
+        if (unknown.kind().isResilientMap()) {
+            return afterMisses(unknown.completed());
+        }
+        long arrived = Math.min(circumstances.lastArrival().applyAsLong(unknown), overtakenByItsClient(unknown));
+        return Math.min(circumstances.abandoned().applyAsLong(unknown), afterMisses(arrived));
     }
 
     /** While a commit waits for a standby, the calls that remove only what they find miss it. So it can come after those. */

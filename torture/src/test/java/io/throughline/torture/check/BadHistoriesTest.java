@@ -3,6 +3,7 @@ package io.throughline.torture.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,17 @@ final class BadHistoriesTest {
             })
     void a_stock_clients_failed_write_overwrites_its_later_one(String history) {
         violated(history);
+    }
+
+    @Test
+    void a_failed_write_arrives_after_its_cutoff() {
+        WrittenHistory history =
+                WrittenHistory.of("p1 put a 0..10 unknown; r2 put b 6000..6010 direct; p3 get a 20000..20010");
+
+        assertThat(new HistoryChecker(history.circumstances().lastArrival(write -> write.completed() + 5_000_000_000L))
+                        .check(history.operations(), Map.of())
+                        .verdict())
+                .isEqualTo(Verdict.VIOLATED);
     }
 
     @Test
