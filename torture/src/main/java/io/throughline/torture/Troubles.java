@@ -4,6 +4,7 @@ import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.torture.grid.OrdersTable;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
+import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Spans;
@@ -198,16 +199,17 @@ final class Troubles {
     }
 
     boolean moved(Operation operation) {
-        return of(operation).moved.overlap(operation) || mayBeRecovered(operation);
+        return of(operation).moved.overlap(operation);
     }
 
     boolean ownerLost(Operation operation) {
         return of(operation).ownerLost.overlap(operation) || mayBeRecovered(operation);
     }
 
-    /** If the member that coordinates a commit dies, the others send all its writes again. A client does not tell which member that is. */
+    /** If an embedded member dies during a commit, the others send all its writes again. */
     private boolean mayBeRecovered(Operation operation) {
-        return operation.call().commits()
+        return operation.kind() == ClientKind.EMBEDDED
+                && operation.call().commits()
                 && operation.outcome() == AnswerKind.UNKNOWN
                 && whereabouts.losses().stream()
                         .anyMatch(loss ->

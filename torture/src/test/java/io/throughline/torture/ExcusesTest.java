@@ -88,24 +88,14 @@ final class ExcusesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kill-member member-1 20 30; lost member-1 21                | GOOD
-            kill-member member-2 20 30; lost member-2 21; migrated 0 21 | VIOLATED
-            stall-member member-1 20 21                                 | VIOLATED
-            cut-network member-2 10 25; rerouted 1 20; lost member-2 22 | VIOLATED
+            e1 commit a 20..24 unknown | restart-all everything 20 30; lost member-4 21 | GOOD
+            e1 commit a 20..24 unknown | migrated 0 23                                  | VIOLATED
+            p1 commit a 20..24 unknown | kill-member member-1 20 30; lost member-1 21   | VIOLATED
+            p1 put a 20..24            | kill-member member-1 20 30; lost member-1 21   | VIOLATED
+            p1 put a 20..24            | migrated 0 23                                  | VIOLATED
             """)
-    void a_quick_set_runs_twice_only_if_its_owner_is_lost(String events, Verdict expected) {
-        assertThat(verdict("reg-0", "p1 put a 20..22; p2 swap a b 20..21; p2 get a 23..23", events))
-                .isEqualTo(expected);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            migrated 0 23                     | GOOD
-            stall-member member-1 20 24       | VIOLATED
-            kill-primary shard-1/node-1 20 24 | VIOLATED
-            """)
-    void a_slow_set_also_runs_twice_if_its_partition_migrates(String events, Verdict expected) {
-        assertThat(verdict("reg-0", "p1 put a 20..24; p2 swap a b 20..21; p2 get a 25..25", events))
+    void only_the_commit_of_a_lost_embedded_member_runs_twice(String write, String events, Verdict expected) {
+        assertThat(verdict("reg-0", write + "; p2 swap a b 20..21; p2 get a 25..25", events))
                 .isEqualTo(expected);
     }
 

@@ -1,7 +1,9 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
+import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.OwnTimes;
 import java.util.function.BiPredicate;
@@ -23,9 +25,6 @@ public final class Circumstances {
 
     /** An entry ends by its member's wall clock, so a jump of that clock can keep it for this much longer, ns. */
     private static final long LONGEST_JUMP = 60_000_000_000L;
-
-    /** A migration waits this long for a write that is running, ns. */
-    private static final long MIGRATION_WAITS = 3_000_000_000L;
 
     private long staleness = TTL;
     private Predicate<Operation> fellBack = operation -> false;
@@ -56,16 +55,13 @@ public final class Circumstances {
         return clockShifted.test(operation) ? inMemory + LONGEST_JUMP : inMemory;
     }
 
-    /** Only a write that does not depend on the old value is repeated, and only if its owner was lost or a migration gave up on it. */
+    /** If an embedded member dies during a two-phase commit, another member commits all its keys again. */
     boolean mayRunTwice(Operation operation) {
-        Call call = operation.call();
-        boolean blind = (call == Call.SINGLE || call == Call.PIPELINED)
-                ? operation.action() instanceof Action.Put
-                : call == Call.PUT_ALL || call == Call.REMOVE_ALL || call.locks();
-        return blind
-                && !DirectWrites.isResilient(operation)
-                && moved.test(operation)
-                && (memberLost.test(operation) || operation.completed() - operation.invoked() >= MIGRATION_WAITS);
+        return operation.kind() == ClientKind.EMBEDDED
+                && operation.call() == Call.TRANSACTION
+                && operation.outcome() == AnswerKind.UNKNOWN
+                && !(operation.action() instanceof Action.Swap)
+                && memberLost.test(operation);
     }
 
     /** A commit fails if a key that it has read has changed, so a transaction needs no excuse. */
@@ -139,13 +135,9 @@ public final class Circumstances {
         return moved;
     }
 
-    /** Whether the key's owner may have died or been replaced during an operation. */
+    /** Whether the key's owner, or the coordinator of a commit, may have died or been replaced during an operation. */
     public Circumstances memberLost(Predicate<Operation> those) {
         return with(copy -> copy.memberLost = those);
-    }
-
-    Predicate<Operation> memberLost() {
-        return memberLost;
     }
 
     /** Whether the key's owner was stalled or cut off during an operation. */

@@ -128,7 +128,7 @@ final class HotOrder {
             State before = HotHistory.seen(earlier);
             State now = HotHistory.seen(later);
             boolean returns = !now.equals(before) && firstRead.getOrDefault(now, Step.NEVER_OVER) < earlier.invoked();
-            return precedes(now, before) || (returns && !mayComeBack(now));
+            return precedes(now, before) || returns;
         });
     }
 
@@ -138,8 +138,7 @@ final class HotOrder {
         return write != null
                 && (writtenBy(one) < write.invoked()
                         || precedesIn(inChain, one, other)
-                        || precedesIn(inBurst, one, other))
-                && !mayComeBack(one);
+                        || precedesIn(inBurst, one, other));
     }
 
     private static boolean precedesIn(Map<State, Place> places, State one, State other) {
@@ -153,10 +152,5 @@ final class HotOrder {
 
     private long writtenBy(State value) {
         return writtenBy.getOrDefault(value, Step.NEVER_OVER);
-    }
-
-    private boolean mayComeBack(State value) {
-        Operation write = writers.get(value);
-        return write != null && history.circumstances().mayRunTwice(write);
     }
 }

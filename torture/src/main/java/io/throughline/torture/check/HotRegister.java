@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A write and all who saw its value stand together in any valid order, as a <i>block</i>. A put that returned this value follows at once,
  * so its block joins that one. One block precedes another if one of its operations was over before one of the other's began. The history is
  * linearizable if each block is in order by itself, and no two blocks must precede each other.
- *
- * <p>A set that may have run again can bring its value back until it completes. Each sight of such a value is a block of its own. Used once.
+ * Used once.
  */
 final class HotRegister {
 
@@ -49,7 +48,7 @@ final class HotRegister {
     private final HotHistory history;
     private final List<Operation> observers;
     private final Map<State, Operation> writers = new HashMap<>();
-    /** For each value that was written once, the put that returned it. */
+    /** For each value, the put that returned it. */
     private final Map<State, Operation> successors = new HashMap<>();
 
     private final UnknownWrites unknowns;
@@ -114,7 +113,7 @@ final class HotRegister {
 
     private Optional<Finding> linkPuts() {
         for (Operation put : observers) {
-            if (writes(put) && !history.mayBeStale(put) && !mayComeBack(HotHistory.seen(put))) {
+            if (writes(put) && !history.mayBeStale(put)) {
                 Operation other = successors.put(HotHistory.seen(put), put);
                 if (other != null) {
                     return history.finding(
@@ -136,13 +135,7 @@ final class HotRegister {
                                 .filter(write -> write.outcome() != AnswerKind.REFUSED)
                                 .map(HotRegister::blockOfWrite),
                         observers.stream().map(this::blockOfSight))
-                .forEach(block -> {
-                    if (mayComeBack(block.value())) {
-                        blocks.add(block);
-                    } else {
-                        unjoined.merge(block.value(), block, Block::with);
-                    }
-                });
+                .forEach(block -> unjoined.merge(block.value(), block, Block::with));
         Set<State> heads = new HashSet<>(unjoined.keySet());
         successors.values().forEach(put -> heads.remove(written(put)));
         for (State head : heads) {
@@ -194,7 +187,7 @@ final class HotRegister {
                 if (!newer.precedes(older)) {
                     break;
                 }
-                if (older.precedes(newer) && !older.value().equals(newer.value())) {
+                if (older.precedes(newer)) {
                     return contradiction(older, newer);
                 }
             }
@@ -237,14 +230,7 @@ final class HotRegister {
 
     private boolean isOlder(State seen, Operation write, Set<State> replaced) {
         Operation writer = writers.get(seen);
-        return writer == null
-                || HotHistory.settled(writer) < write.invoked()
-                || (replaced.contains(seen) && !mayComeBack(seen));
-    }
-
-    private boolean mayComeBack(State value) {
-        Operation write = writers.get(value);
-        return write != null && history.circumstances().mayRunTwice(write);
+        return writer == null || HotHistory.settled(writer) < write.invoked() || replaced.contains(seen);
     }
 
     static boolean writes(Operation operation) {

@@ -118,7 +118,6 @@ final class Moments {
     private void unreported(Action asked) {
         if (asked instanceof Action.Remove) {
             add(operation.invoked(), false, new Writes(State.ABSENT));
-            again(new Writes(State.ABSENT));
         }
     }
 
@@ -128,10 +127,6 @@ final class Moments {
 
     private void write(Effect effect) {
         add(operation.invoked(), !unknown, effect);
-        again(effect);
-    }
-
-    private void again(Effect effect) {
         if (mayRunTwice) {
             add(operation.invoked(), false, effect);
         }

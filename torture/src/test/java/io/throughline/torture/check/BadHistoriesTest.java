@@ -249,6 +249,19 @@ final class BadHistoriesTest {
         bad(Kind.LOST_INCREMENT, "p1 inc 1 0..10; r2 replace 1 2 yes 20..30; p1 inc 2 40..50");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1 put a 0..9000 moved lost",
+                "e1 put a 0..9000 moved",
+                "p1 commit a 0..9000 moved lost",
+                "e1 commit a 0..9000 moved lost",
+                "p1 commit a 0..9000 unknown moved lost"
+            })
+    void a_write_runs_again_and_undoes_a_replace(String write) {
+        violated(write + "; r2 replace a b yes 10..20; p3 get a 20000..20010");
+    }
+
     @Test
     void a_write_without_an_answer_takes_effect_twice() {
         bad(Kind.NOT_LINEARIZABLE, """

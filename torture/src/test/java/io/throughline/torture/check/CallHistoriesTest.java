@@ -35,13 +35,6 @@ final class CallHistoriesTest {
     }
 
     @Test
-    void a_migration_excuses_the_repetition_of_a_set_only_if_it_has_waited_for_it() {
-        String history = "p1 put a 0..%d moved \n p2 get a 1..2 \n p2 put b 3..4 \n p2 get a 5..6";
-        assertThat(verdict(history.formatted(2_999))).isEqualTo(Verdict.VIOLATED);
-        assertThat(verdict(history.formatted(3_000))).isEqualTo(Verdict.GOOD);
-    }
-
-    @Test
     void a_swap_without_an_answer_may_overwrite_any_later_value() {
         assertThat(verdict("""
                 p1 swap - b   0..10 unknown

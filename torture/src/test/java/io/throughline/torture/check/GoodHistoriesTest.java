@@ -144,14 +144,8 @@ final class GoodHistoriesTest {
     }
 
     @Test
-    void the_value_of_a_set_may_return_if_its_owner_was_lost() {
-        good("""
-             p1 put a    0..100 moved lost
-             p2 put b   10..20
-             p3 get a    5..6
-             p3 get b   30..40
-             p3 get a   50..60
-             """);
+    void the_commit_of_an_embedded_member_that_has_died_may_be_repeated() {
+        good("e1 commit a 0..100 unknown lost; r2 replace a b yes 10..20; p3 get a 9000..9010");
     }
 
     @Test

@@ -42,7 +42,7 @@ final class HotHistoriesTest {
             p1 put a 0..5; p1 swap a b 0..5                                | a | NOT_DURABLE
             p1 swap a a 0..5                                               | a | NOT_LINEARIZABLE
             p1 swap a a 0..5 moved lost                                    | a | NOT_LINEARIZABLE
-            p1 put a 0..9 moved lost; p2 swap a b 1..2; p2 get a 3..4      | a |
+            p1 put a 0..9 moved lost; p2 swap a b 1..2; p2 get a 3..4      | a | NOT_DURABLE
             p1 put a 0..9 moved; p2 swap a b 1..2; p2 get a 3..4           | a | NOT_DURABLE
             p1 put a 0..1 moved; p2 put b 2..3 moved; p2 get a 4..5 moved  | b | NOT_LINEARIZABLE
             p1 put a 0..9; r2 get a 1..2; p3 get - 3..4                    | a |
