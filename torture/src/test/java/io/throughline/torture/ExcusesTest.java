@@ -55,11 +55,9 @@ final class ExcusesTest {
             kill-member member-1 20 30; lost member-1 21 | GOOD
             kill-member member-2 20 30; lost member-2 21 | VIOLATED
             stall-member member-1 20 21                  | VIOLATED
-            migrated 0 21                                | GOOD
-            migrated 1 21                                | VIOLATED
-            migrated 0 40                                | VIOLATED
+            migrated 0 21                                | VIOLATED
             """)
-    void a_lock_is_lost_only_with_its_partition(String events, Verdict expected) {
+    void a_lock_is_lost_only_with_its_owner(String events, Verdict expected) {
         assertThat(verdict("locked-0", "p1 locked - a 20..22; p2 locked - b 20..22", events))
                 .isEqualTo(expected);
     }

@@ -64,11 +64,11 @@ public final class Circumstances {
                 && memberLost.test(operation);
     }
 
-    /** A commit fails if a key that it has read has changed, so a transaction needs no excuse. */
+    /** A lock migrates with its partition. A commit fails if a key that it has read has changed, so a transaction needs no excuse. */
     boolean mayLoseLock(Operation operation) {
         return operation.call().locks()
                 && !operation.call().commits()
-                && (moved.test(operation) || lockTimedOut.test(operation));
+                && (memberLost.test(operation) || lockTimedOut.test(operation));
     }
 
     /** Whether Hazelcast may have run this asynchronous call out of its turn, although no write of its key has failed. */

@@ -10,14 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CallHistoriesTest {
 
     @Test
-    void a_write_between_the_read_and_the_write_of_a_lock_holder_is_lost_unless_the_partition_moved() {
+    void a_write_between_the_read_and_the_write_of_a_lock_holder_is_lost_unless_the_owner_was_lost() {
         String history = """
                 p1 put a      0..10
                 p1 locked a b  20..50 %s
                 p2 swap a c  30..40
                 """;
         assertThat(verdict(history.formatted(""))).isEqualTo(Verdict.VIOLATED);
-        assertThat(verdict(history.formatted("moved"))).isEqualTo(Verdict.GOOD);
+        assertThat(verdict(history.formatted("moved"))).isEqualTo(Verdict.VIOLATED);
+        assertThat(verdict(history.formatted("moved lost"))).isEqualTo(Verdict.GOOD);
     }
 
     @ParameterizedTest
