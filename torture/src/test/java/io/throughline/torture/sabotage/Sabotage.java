@@ -87,6 +87,11 @@ enum Sabotage {
                     "putBackupForEntryProcessor",
                     true)),
 
+    /** Conditional writes and entry processors decide on memory, and overwrite what resilient clients have written. */
+    ROW_DECIDES(
+            new Run("none", "java,java,resilient,resilient", "count,list"),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/RowDecides", "dependsOnValue")),
+
     /** An expired row counts as an entry until it is purged. */
     ROW_EXPIRY(Run.of("none").with(3, "java", "timed"), Map.of("expires_at > now())]]", "expires_at IS NOT NULL)]]")),
 
