@@ -75,7 +75,7 @@ final class EntriesBatches implements Table.Batches {
                 SELECT CASE WHEN (?::bigint[])[array_position(?::bigint[], item)] < %1$s THEN row.attempts[1] ELSE item END
                 FROM unnest(row.attempts) AS item)
             FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) AS batch (<<map, >>key, id, first_deadline)
-            WHERE <<row.map = batch.map AND >>row.key = batch.key AND batch.first_deadline < %1$s
+            WHERE {row_of_batch} AND batch.first_deadline < %1$s
                 AND row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1]""".formatted(EARLIEST);
 
     /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
@@ -87,18 +87,20 @@ final class EntriesBatches implements Table.Batches {
                 ELSE 'AHEAD' END%s,
                 row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] AS taken
             FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) WITH ORDINALITY AS batch (<<map, >>key, deadline, id, number)
-            LEFT JOIN {table} AS row ON <<row.map = batch.map AND >>row.key = batch.key""";
+            LEFT JOIN LATERAL (SELECT xmin, attempts, not_before FROM {table} WHERE <<map = batch.map AND >>key = batch.key OFFSET 0) AS row ON true""";
+
+    private static final String KEYS = "unnest(<<?::text[], >>?::{key}[]) AS batch (<<map, >>key)";
 
     private static final String DELETE =
-            "DELETE FROM {table} WHERE {keys} AND not_before <= 0 AND attempts IS NULL AND %s";
+            "DELETE FROM {table} AS row USING %s WHERE {row_of_batch} AND not_before <= 0 AND attempts IS NULL AND %s";
 
     /**
      * A late attempt must not bring a deleted key back, so a row that has seen attempts stays as a tombstone. This runs after
      * {@link #DELETE}. In the other order, both would miss a row that takes its first attempt in between.
      */
     private static final String TOMBSTONE = """
-            UPDATE {table} SET value = NULL, written_at = clock_timestamp()[[, expires_at = NULL]]
-            WHERE {keys} AND value IS NOT NULL AND (not_before > 0 OR attempts IS NOT NULL) AND %s""";
+            UPDATE {table} AS row SET value = NULL, written_at = clock_timestamp()[[, expires_at = NULL]]
+            FROM %s WHERE {row_of_batch} AND value IS NOT NULL AND (not_before > 0 OR attempts IS NOT NULL) AND %s""";
 
     /** PostgreSQL checks each condition again on a row for which it has waited, so no other write can come between. */
     private static final String CONDITIONAL = """
@@ -151,8 +153,8 @@ final class EntriesBatches implements Table.Batches {
         this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
         this.attempt = attemptText(layout, RowGuard.takenNow("batch.id"), "", "", RowGuard.NOT_TAKEN);
         this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW, ""));
-        this.delete = layout.fill(DELETE.formatted(MAY_WRITE));
-        this.tombstone = layout.fill(TOMBSTONE.formatted(MAY_WRITE));
+        this.delete = layout.fill(DELETE.formatted(KEYS, MAY_WRITE));
+        this.tombstone = layout.fill(TOMBSTONE.formatted(KEYS, MAY_WRITE));
     }
 
     private static String attemptText(EntriesLayout layout, String taken, String arrays, String ids, String notTaken) {
@@ -267,7 +269,7 @@ final class EntriesBatches implements Table.Batches {
         if (text == null) {
             text = layout.fill(CONDITIONAL.formatted(
                     MAY_WRITE,
-                    "<<row.map = batch.map AND >>row.key = batch.key AND {row.live}",
+                    "{row_of_batch} AND {row.live}",
                     Fingerprint.inSql(layout.value().asBytes("row.value")),
                     layout.value().fromParameter("batch.value"),
                     layout.endValues("batch.ttl", "batch.idle"),

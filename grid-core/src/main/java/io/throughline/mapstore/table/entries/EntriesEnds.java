@@ -45,7 +45,7 @@ final class EntriesEnds implements Table.Ends {
     private static final String CHANGE = """
             UPDATE {table} AS row SET %s, written_at = clock_timestamp()
             FROM unnest(<<?::text[], >>?::{key}[], %s) AS batch (<<map, >>key, %s)
-            WHERE <<row.map = batch.map AND >>row.key = batch.key AND row.value IS NOT NULL AND %s{and_knows_ends}""";
+            WHERE {row_of_batch} AND row.value IS NOT NULL AND %s{and_knows_ends}""";
 
     /** The maps that wait are looked up in a document. A join with them could cost the order of the index, and sort all expired rows. */
     private static final String EXPIRED = """

@@ -68,6 +68,13 @@ public record EntriesLayout(
      */
     private static final String MAPS_AND_KEYS = "(map, key) IN (SELECT * FROM unnest(?::text[], ?::{key}[]))";
 
+    /**
+     * A plan stays in use while its table grows, and given plain equalities, a plan for a small table hashes or merges all of it. An OR
+     * allows only a search for each key. Its second half is never true, but the planner cannot know that, and the index serves both halves.
+     */
+    private static final String ROW_OF_BATCH = "(<<row.map = batch.map AND >>row.key = batch.key"
+            + " OR <<row.map = (SELECT NULL::text) AND >>row.key = (SELECT NULL::{key}))";
+
     ColumnType key() {
         return keyType.column();
     }
@@ -89,10 +96,12 @@ public record EntriesLayout(
      *
      * <p>{@code {live}} becomes the condition for a row that has an entry, and {@code {row.live}} the same for the alias {@code row}. Put
      * them in parentheses to negate them. A write that may leave an end in its row must append {@code {and_knows_ends}} to its condition.
+     * {@code {row_of_batch}} joins the aliases {@code row} and {@code batch} by their keys.
      */
     String fill(String sql) {
         String expanded = sql.replace("{live}", LIVE.formatted(""))
                 .replace("{row.live}", LIVE.formatted("row."))
+                .replace("{row_of_batch}", ROW_OF_BATCH)
                 .replace("{and_knows_ends}", KNOWS_ENDS)
                 .replace("{whole_key}", plain && keyType.isSerialized() ? "coalesce(long_key, key)" : "key")
                 .replace("{end_columns}", END_COLUMNS)

@@ -68,9 +68,9 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
                 SELECT ctid FROM {table} WHERE ctid = ANY (?::tid[]) AND num_nulls(max_idle_ms) = 1<< AND (map = ?) IS TRUE>> AND %s FOR NO KEY UPDATE SKIP LOCKED))""";
 
     private static final String LEAVE_INCOMPLETE = """
-            UPDATE {table} SET ttl_ms = nullif(ttl_ms, 0), max_idle_ms = NULL
-            FROM unnest(<<?::text[], >>?::{key}[]) AS wanted (<<wanted_map, >>wanted_key)
-            WHERE <<map = wanted_map AND >>key = wanted_key AND %s""".formatted(SqlTerms.MAY_WRITE);
+            UPDATE {table} AS row SET ttl_ms = nullif(ttl_ms, 0), max_idle_ms = NULL
+            FROM unnest(<<?::text[], >>?::{key}[]) AS batch (<<map, >>key)
+            WHERE {row_of_batch} AND %s""".formatted(SqlTerms.MAY_WRITE);
 
     @Override
     public Sql leaveIncomplete(List<RowWrite> rows) {
