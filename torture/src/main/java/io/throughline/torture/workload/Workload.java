@@ -139,8 +139,10 @@ public enum Workload {
      * @throws IllegalArgumentException if there is none of this name
      */
     public static Workload named(String text) {
+        // Scripts for 0.5.0 name the keys of resilient clients with this ending.
+        String name = text.replaceFirst("-direct$", "");
         return Stream.of(values())
-                .filter(workload -> workload.prefix.equals(text))
+                .filter(workload -> workload.prefix.equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there are no keys named '" + text + "', but "
                         + Stream.of(values()).map(workload -> workload.prefix).toList()));
