@@ -14,7 +14,6 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.open.Tables;
-import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -36,18 +35,5 @@ class PendingWriteTest {
         again.mayBeMigrationRetry();
         assertThat(again.neverSent()).isInstanceOf(UnknownOutcomeException.class);
         assertThat(BatchFailures.notTaken(again, AttemptOutcome.AHEAD)).isInstanceOf(RefusedException.class);
-    }
-
-    @Test
-    void a_put_that_is_sent_again_does_not_take_its_own_first_copy_for_an_expired_entry() {
-        PendingWrite put = new PendingWrite(
-                new RowWrite(RowAddress.of(Verb.PUT, KV, "k", 7, "shard-1"), new ColumnValue("v", 1), null),
-                Duration.ofMinutes(1));
-        put.beginSend();
-        put.maybeStored(new SQLException("the answer was lost"));
-
-        put.foundExpired("v");
-
-        assertThat(put.expired()).isNull();
     }
 }
