@@ -84,7 +84,10 @@ public final class KeyOutcomes {
     /** Returns the error of a part of a call, without the words that would be false of the whole call. */
     public static String quote(Throwable part) {
         return CodedMessage.of(part)
-                .map(coded -> coded.code() + ", " + coded.story().replaceAll(" Nothing was (read or )?stored\\.", ""))
+                .map(coded -> coded.code() + ", "
+                        + coded.story()
+                                .replaceAll(
+                                        " (Nothing was (read or )?stored|Hazelcast sends it there by itself)\\.", ""))
                 .orElseGet(part::toString);
     }
 

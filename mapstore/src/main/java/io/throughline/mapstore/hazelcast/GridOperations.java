@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.iteration.IterationPointer;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.DefaultMapOperationProvider;
@@ -23,6 +24,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.index.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.NestedWrites;
 import io.throughline.mapstore.hazelcast.correction.transaction.TransactionMap;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
@@ -107,6 +109,12 @@ final class GridOperations extends MapOperationProviders {
         @Override
         public MapOperation createGetOperation(String map, Data key) {
             return new HitOperation(map, key, counts, directHits);
+        }
+
+        @Override
+        @SuppressWarnings("rawtypes") // as Hazelcast declares it
+        public MapOperation createEntryOperation(String map, Data key, EntryProcessor processor) {
+            return NestedWrites.entryOperation(map, key, processor);
         }
 
         @Override

@@ -44,6 +44,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,9 +76,16 @@ public final class GridMapStore
         MapWiring of(String map, HazelcastInstance hazelcast, Properties properties);
     }
 
+    /** The row on which a thread's call {@linkplain #decideOn decides}. */
+    private record Premise(Object key, ReadRow row) {}
+
     private static final Logger log = LoggerFactory.getLogger(GridMapStore.class);
 
     private final Wiring wiring;
+
+    @SuppressWarnings("ThreadLocalUsage") // A processor's calls on another map must not see it.
+    private final ThreadLocal<@Nullable Premise> premise = new ThreadLocal<>();
+
     private volatile @Nullable MapWiring map;
     private volatile @Nullable RefusedException undeclared;
     private volatile @Nullable Refusals refusals;
@@ -278,7 +286,11 @@ public final class GridMapStore
     /** Returns what {@link #await} does. */
     private @Nullable Object write(Verb verb, Object key, @Nullable Object value) {
         Partition partition = map().partitionOf(key);
-        PendingWrite write = pending(verb, key, value, partition, Fingerprint.ANY);
+        ReadRow row = premiseOf(key);
+        if (row != null) {
+            premise.remove();
+        }
+        PendingWrite write = pending(verb, key, value, partition, row == null ? Fingerprint.ANY : row.fingerprint());
         if (!isOfBackup(partition)) {
             submit(write);
             return await(write, key, null);
@@ -383,7 +395,24 @@ public final class GridMapStore
 
     @Override
     public @Nullable Object load(Object key) {
-        return value(submit(pendingLoad(key)));
+        ReadRow row = premiseOf(key);
+        return row == null ? value(submit(pendingLoad(key))) : row.loaded();
+    }
+
+    @Override
+    public <T extends @Nullable Object> T decideOn(Object key, ReadRow row, Supplier<T> call) {
+        Premise outer = premiseOf(key) == null ? premise.get() : null;
+        premise.set(new Premise(key, row));
+        try {
+            return call.get();
+        } finally {
+            premise.set(outer);
+        }
+    }
+
+    private @Nullable ReadRow premiseOf(Object key) {
+        Premise current = premise.get();
+        return current != null && current.key().equals(key) ? current.row() : null;
     }
 
     @Override

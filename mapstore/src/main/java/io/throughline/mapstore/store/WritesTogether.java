@@ -1,6 +1,5 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.spi.exception.RetryableException;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.row.RowOperation;
@@ -156,8 +155,8 @@ final class WritesTogether<W> {
         written.forEach(key -> outcomes.stored(show.apply(key)));
         failures.forEach((key, failure) -> outcomes.failed(show.apply(key), failure));
         unsent.forEach(key -> outcomes.notStored(show.apply(key)));
-        // After a retryable error, the partition's new owner gets all of the writes again.
-        return outcomes.causeSaysAll() || outcomes.cause() instanceof RetryableException
+        // After a retryable error, the partition's new owner gets all of the writes again. So none may be stored.
+        return outcomes.causeSaysAll()
                 ? (RuntimeException) outcomes.cause()
                 : ClientErrors.of(outcomes.incomplete("the call's part in one partition"));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,19 @@ class WritesTogetherTest {
 
         assertThat(stored).contains(0, 1, 2, 4).hasSizeLessThan(5 * FEW);
         assertThat(evicted).isEqualTo(stored);
+    }
+
+    @Test
+    void a_call_is_not_repeated_at_the_next_owner_once_a_part_of_it_is_stored() {
+        failures.put(
+                40,
+                new RetryableHazelcastException(
+                        "[REFUSED PARTITION_MOVED] it has migrated. Hazelcast sends it there by itself."));
+
+        assertThatThrownBy(() -> store(5 * FEW))
+                .isInstanceOf(IndeterminateOperationStateException.class)
+                .hasMessageContaining("Not stored: '40'.")
+                .hasMessageEndingWith("it has migrated.");
     }
 
     @Test

@@ -32,8 +32,10 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.Refusals;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -150,10 +152,11 @@ final class QueuedCall {
     private void process(State state) {
         state.setOldValue(input);
         state.setEntryOperator(EntryOperator.operator(operation, state.getEntryProcessor()));
+        Set<Data> written = new HashSet<>();
         try {
-            EntryOpSteps.PROCESS.runStep(state);
+            records().collectWrites(written, () -> EntryOpSteps.PROCESS.runStep(state));
         } finally {
-            if (source == null && !isPastItsInput(state)) {
+            if (source == null && !isPastItsInput(state, written)) {
                 row.restOnMemory();
             }
         }
@@ -169,13 +172,14 @@ final class QueuedCall {
     }
 
     /** What a processor has done through its own map is stored. It runs again only if it also changes an entry that those calls have left alone. */
-    private boolean isPastItsInput(State state) {
+    private boolean isPastItsInput(State state, Set<Data> written) {
         if (!calledOwnMap) {
             return false;
         }
         Record<?> record = records().getRecord(state.getKey());
         return state.getOperator().getEventType() == null
-                || !Objects.equals(input, record == null ? null : record.getValue());
+                || (written.contains(state.getKey())
+                        && !Objects.equals(input, record == null ? null : record.getValue()));
     }
 
     private GridRecordStore records() {

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         /** Loads rows, and returns an entry for every key. */
         Map<Object, ReadRow> read(Collection<Object> keys);
+
+        /** Runs a call on this thread. Its loads of the key find this row, and its first write of the key depends on the row. */
+        <T extends @Nullable Object> T decideOn(Object key, ReadRow row, Supplier<T> call);
 
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
         Serialized open(Serialized value);

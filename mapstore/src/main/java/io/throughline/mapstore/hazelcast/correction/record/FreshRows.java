@@ -16,6 +16,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +47,13 @@ final class FreshRows implements RoutedStep.Route {
     IMapOpStep load(Collection<Data> keys, Supplier<Step<?>> next) {
         IMapOpStep drop = RoutedStep.choosing(same -> keys.forEach(this::dropIfOutdated), next);
         return keys.isEmpty() ? drop : RoutedStep.waiting(() -> read(keys), () -> drop);
+    }
+
+    /** Does the same for one key, on the partition thread. */
+    ReadRow loadAtOnce(Data key) {
+        rows = arguments.store().read(List.of(arguments.key(key)));
+        dropIfOutdated(key);
+        return Objects.requireNonNull(rows.get(arguments.key(key)));
     }
 
     private void read(Collection<Data> keys) {

@@ -99,6 +99,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
+    private Consumer<Data> onWrite = key -> {};
 
     /** While the rows of a bulk load enter memory, their time to live begins no later than this. */
     private long latestBeginning = Long.MAX_VALUE;
@@ -215,6 +216,37 @@ public class GridRecordStore extends DefaultRecordStore {
     /** Sets who is told, and may throw, when the running step calls this map and partition. The step must reset it before it ends. */
     public void onNestedCall(Runnable listener) {
         onNestedCall = listener;
+    }
+
+    /** Runs entry processors, and collects the keys that they write through calls on this map. */
+    public void collectWrites(Set<Data> keys, Runnable processors) {
+        onWrite = keys::add;
+        try {
+            processors.run();
+        } finally {
+            onWrite = key -> {};
+        }
+    }
+
+    /** Only a call without steps comes here, or to the next three methods. */
+    @Override
+    public @Nullable Object putIfAbsent(Data key, Object value, long ttl, long maxIdle, Address caller) {
+        return NestedWrites.decide(this, key, () -> super.putIfAbsent(key, value, ttl, maxIdle, caller));
+    }
+
+    @Override
+    public @Nullable Object replace(Data key, Object update) {
+        return NestedWrites.decide(this, key, () -> super.replace(key, update));
+    }
+
+    @Override
+    public boolean replace(Data key, Object expected, Object update) {
+        return NestedWrites.decide(this, key, () -> super.replace(key, expected, update));
+    }
+
+    @Override
+    public boolean remove(Data key, Object expected) {
+        return NestedWrites.decide(this, key, () -> super.remove(key, expected));
     }
 
     Shortcut shortcut() {
@@ -625,6 +657,9 @@ public class GridRecordStore extends DefaultRecordStore {
             EntryEventType type,
             boolean backup) {
         noteExpiry(ttl, maxIdle, backup);
+        if (type != EntryEventType.LOADED) {
+            onWrite.accept(key);
+        }
         long begins = Math.min(now, latestBeginning);
         Record put = super.putMemory(
                 record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), begins, type, backup);
@@ -645,6 +680,7 @@ public class GridRecordStore extends DefaultRecordStore {
             long now,
             boolean backup) {
         noteExpiry(ttl, maxIdle, backup);
+        onWrite.accept(key);
         Object updated = super.updateMemory(
                 record,
                 key,
@@ -747,6 +783,12 @@ public class GridRecordStore extends DefaultRecordStore {
                 invalidator.invalidateKey(key, name, source);
             }
         }
+    }
+
+    @Override
+    public void removeRecord0(Data key, Record record, boolean backup) {
+        onWrite.accept(key);
+        super.removeRecord0(key, record, backup);
     }
 
     /** What ends a delete, once the row is gone. */

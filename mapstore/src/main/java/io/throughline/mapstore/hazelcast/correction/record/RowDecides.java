@@ -40,6 +40,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The keys whose rows differ get another round. Nothing of their earlier round was stored or published.
  * </ol>
  *
- * <p>{@link TransactionRows} does the same for transactions, which cannot decide again. A {@code Run} does it for a hot key's calls.
+ * <p>{@link TransactionRows} does the same for transactions, which cannot decide again. A {@code Run} does it for a hot key's calls,
+ * and {@link NestedWrites} for the calls of an entry processor.
  */
 final class RowDecides implements Route {
 
@@ -87,8 +90,8 @@ final class RowDecides implements Route {
     /** What an entry processor has thrown for that value. */
     private @Nullable RuntimeException thrown;
 
-    /** Whether a processor has written its own key through its map. That write is stored, so the processor must not run again. */
-    private boolean wroteOwnKey;
+    /** The keys that a processor has written through its map. Those writes are stored, so it must not run again for them. */
+    private final Set<Data> writtenThroughMap = new HashSet<>();
 
     private RowDecides(State state, Route usual) {
         this.state = state;
@@ -163,6 +166,9 @@ final class RowDecides implements Route {
             return RoutedStep.choosing(
                     same -> process(step), () -> thrown == null ? step.nextStep(state) : UtilSteps.FINAL_STEP);
         }
+        if (hazelcasts == MultipleEntryOpSteps.PROCESS) {
+            return RoutedStep.instead(step, same -> runProcessors(step));
+        }
         if (step == PutOpSteps.STORE || step == EntryOpSteps.STORE) {
             return storeOne(step, List.of(state), List.of());
         }
@@ -199,19 +205,21 @@ final class RowDecides implements Route {
 
     /** A processor may throw because of the value that it sees, so the row must confirm an assumed value first. */
     private void process(IMapOpStep step) {
-        Object before = inMemory();
         try {
-            step.runStep(state);
+            runProcessors(step);
         } catch (RuntimeException failure) {
-            if (assumed == null || !Objects.equals(before, inMemory())) {
+            if (assumed == null || writtenThroughMap.contains(state.getKey())) {
                 throw failure;
             }
             thrown = failure;
         }
-        if (!Objects.equals(before, inMemory())) {
-            wroteOwnKey = true;
+        if (writtenThroughMap.contains(state.getKey())) {
             assumed = null;
         }
+    }
+
+    private void runProcessors(IMapOpStep step) {
+        GridRecordStore.of(state).collectWrites(writtenThroughMap, () -> step.runStep(state));
     }
 
     private @Nullable Object inMemory() {
@@ -286,16 +294,15 @@ final class RowDecides implements Route {
         Data value = assumed;
         assumed = null;
         Set<Object> keys = new HashSet<>();
-        boolean last = rounds == MOST_ROUNDS || System.nanoTime() - begun > LONGEST_NANOS;
+        Set<Object> overwritten = writtenThroughMap.stream().map(arguments::key).collect(Collectors.toSet());
+        ToLongFunction<Object> seen = value == null ? rows::fingerprint : key -> arguments.fingerprint(value);
         Runnable changes = ChangesTogether.store(
                 state,
                 puts,
                 removals,
-                wroteOwnKey
-                        ? Conditions.NONE
-                        : new Conditions(
-                                value == null ? rows::fingerprint : key -> arguments.fingerprint(value),
-                                last ? null : keys));
+                new Conditions(
+                        key -> overwritten.contains(key) ? Fingerprint.ANY : seen.applyAsLong(key),
+                        isLast(rounds, begun) ? null : keys));
         return () -> {
             changes.run();
             changed = Stream.concat(puts.stream(), removals.stream())
@@ -303,6 +310,10 @@ final class RowDecides implements Route {
                     .filter(key -> !keys.isEmpty() && keys.contains(arguments.key(key)))
                     .toList();
         };
+    }
+
+    static boolean isLast(int round, long begun) {
+        return round == MOST_ROUNDS || System.nanoTime() - begun > LONGEST_NANOS;
     }
 
     /** Brings the changes that were stored into memory. The backups get them at once, because the next round may fail. */

@@ -44,6 +44,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -257,6 +258,55 @@ class RowDecidesTest {
         assertThat(map.executeOnKey(key, new AddOne(Kind.KV))).isEqualTo(2);
 
         assertThat(row(Kind.KV, key)).containsExactly("2");
+
+        assertThat(map.executeOnKeys(Set.of(key), new AddOne(Kind.KV))).containsValue(3);
+        assertThat(row(Kind.KV, key)).containsExactly("3");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conditions_that_a_processor_calls_on_its_map_are_decided_by_the_row(Kind kind) throws Exception {
+        withZeros(kind);
+        shop.execute(add(kind, 1));
+        assertThat(this.<Boolean>nested(kind, map -> map.remove(key, kind.value(key, 0))))
+                .isFalse();
+        assertThat(racing(
+                        add(kind, 99),
+                        () -> this.<Boolean>nested(
+                                kind, map -> map.replace(key, kind.value(key, 1), kind.value(key, 2)))))
+                .isFalse();
+        assertThat(racing(
+                        add(kind, 100),
+                        () -> this.<Integer>nested(kind, map -> map.executeOnKey(key, new AddOne(kind)))))
+                .isEqualTo(201);
+        assertThat(row(kind, key)).containsExactly("201");
+
+        assertThat(racing(delete(kind), () -> this.<Object>nested(kind, map -> map.replace(key, kind.value(key, 7)))))
+                .isNull();
+        assertThat(this.<Object>nested(kind, map -> map.putIfAbsent(key, kind.value(key, 8))))
+                .isNull();
+        shop.execute(add(kind, 1));
+        assertThat(this.<Integer>nested(kind, map -> number(map.putIfAbsent(key, kind.value(key, 5)))))
+                .isEqualTo(9);
+        assertThat(this.<Boolean>nested(kind, map -> map.remove(key, kind.value(key, 9))))
+                .isTrue();
+        assertThat(row(kind, key)).isEmpty();
+    }
+
+    @Test
+    void a_processor_runs_again_if_its_own_call_finds_its_entry_outdated() {
+        IMap<String, Object> map = withZeros(Kind.KV);
+        IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
+        meanwhile = own -> inside.putIfAbsent(own, "7");
+        shop.execute(add(Kind.KV, 100));
+
+        assertThat(map.executeOnKey(key, new AddOne(Kind.KV))).isEqualTo(101);
+    }
+
+    /** Makes a call from a processor of the other key. */
+    private <T> T nested(Kind kind, Function<IMap<String, Object>, T> call) {
+        IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap(kind.map());
+        return inside.executeOnKey(near, entry -> call.apply(inside));
     }
 
     @ParameterizedTest
