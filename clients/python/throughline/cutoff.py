@@ -14,9 +14,9 @@ from throughline.table_statements import NOW
 
 _MISSED = "throughline: this write has missed its cutoff"
 
-# It follows the transaction's writes. The cast raises the error, and members' deletes wait for the lock.
+# It follows the transaction's writes. The unknown setting raises the error, and members' deletes wait for the lock.
 CHECK = f"""
-SELECT (CASE WHEN {NOW} > %(cutoff)s THEN '{_MISSED}' ELSE '0' END)::integer
+SELECT current_setting(CASE WHEN {NOW} > %(cutoff)s THEN '{_MISSED}' ELSE 'work_mem' END)
 FROM pg_advisory_xact_lock_shared((({{table_name}}::regclass::oid::bigint & 262143 | 262144) << 44) + %(cutoff)s)"""
 
 # The socket's timeout does not count the time for sending, so large values get more time.
@@ -29,7 +29,7 @@ def cutoff_of(now: int, socket_timeout: float, size: int) -> int:
 
 
 def was_missed(failure: psycopg.Error) -> bool:
-    return failure.sqlstate == "22P02" and _MISSED in str(failure)
+    return failure.sqlstate == "42704" and _MISSED in str(failure)
 
 
 class HeldFailures:

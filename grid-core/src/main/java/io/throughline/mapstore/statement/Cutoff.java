@@ -31,8 +31,12 @@ public record Cutoff(long millis) {
     /** The upper bits of a lock's key come from the table, and are never all zero. The lower 44 bits are left to the cutoff. */
     private static final String FIRST_KEY = "((?::regclass::oid::bigint & 262143 | 262144) << 44)";
 
-    /** The cast raises the error. A function of ours could do that only after a schema migration. The parameter is the cutoff. */
-    static final String FAIL_IF_MISSED = "(CASE WHEN %s > ? THEN '%s' ELSE '0' END)::integer".formatted(NOW, MISSED);
+    /**
+     * The unknown setting raises the error. A function of ours could do that only after a schema migration, and the error of a cast could
+     * also come from a row's value. The parameter is the cutoff.
+     */
+    static final String FAIL_IF_MISSED =
+            "current_setting(CASE WHEN %s > ? THEN '%s' ELSE 'work_mem' END)".formatted(NOW, MISSED);
 
     private static final String CHECK =
             "SELECT %s FROM pg_advisory_xact_lock_shared(%s + ?)".formatted(FAIL_IF_MISSED, FIRST_KEY);
@@ -72,7 +76,7 @@ public record Cutoff(long millis) {
     }
 
     public static boolean wasMissed(SQLException failure) {
-        return "22P02".equals(failure.getSQLState())
+        return "42704".equals(failure.getSQLState())
                 && String.valueOf(failure.getMessage()).contains(MISSED);
     }
 }

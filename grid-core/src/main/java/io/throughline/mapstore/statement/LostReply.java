@@ -21,7 +21,7 @@ import java.util.Set;
  * What has become of the writes of a batch that has committed, and whose {@link BatchReply} was lost. It does not judge attempts.
  *
  * @param leftAlone the writes that certainly did not apply, because their rows were not as expected or refused them
- * @param unclear the writes that a trigger may have skipped or changed, and whose rows do not prove otherwise
+ * @param unclear the writes that a trigger may have skipped or changed, and whose rows do not prove otherwise or are in a locked table
  * @param userRows the rows of users' tables as they are now
  */
 public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> unclear, UserRows userRows) {
@@ -41,11 +41,20 @@ public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> unclear, User
                 .collect(groupingBy(write -> write.table().map()))
                 .values()) {
             Table table = writes.get(0).table();
-            if (table.has(Trait.COMPUTED_ROWS)) {
-                userRows.readLater(connection, table, writes, !notes.contains(SqlTerms.UNWRITTEN));
-                unclear.addAll(userRows.altered(connection, table, writes));
-            } else if (intercepts(connection, guard, table)) {
-                unclear.addAll(InterceptedRows.among(connection, Lists.filter(writes, WriteStatement::writesValue)));
+            try {
+                if (table.has(Trait.COMPUTED_ROWS)) {
+                    userRows.readLater(connection, table, writes, !notes.contains(SqlTerms.UNWRITTEN));
+                    unclear.addAll(userRows.altered(connection, table, writes));
+                } else if (intercepts(connection, guard, table)) {
+                    unclear.addAll(
+                            InterceptedRows.among(connection, Lists.filter(writes, WriteStatement::writesValue)));
+                }
+            } catch (SQLException failure) {
+                // Waiting for a locked table would hold up the lane, and so the writes to all other tables.
+                if (!TableLocks.LOCKED.equals(failure.getSQLState())) {
+                    throw failure;
+                }
+                writes.forEach(write -> unclear.add(write.address()));
             }
         }
         return new LostReply(leftAlone, unclear, userRows);

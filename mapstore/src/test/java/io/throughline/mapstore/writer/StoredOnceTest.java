@@ -18,6 +18,7 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -162,6 +163,22 @@ class StoredOnceTest {
         assertThatThrownBy(withoutAnswer(
                         "write_each", () -> items.put("checked", json("{'name':'forbidden'}")), () -> {})::join)
                 .hasMessageContaining("[REFUSED DATABASE_REFUSED]");
+    }
+
+    @Test
+    void a_lookup_that_meets_a_locked_table_holds_up_no_other_map() throws Exception {
+        CompletableFuture<Runnable> cut = proxy.loseAnswerTo("then-locked");
+        CompletableFuture<Void> put =
+                items.setAsync("locked", json("{'name':'then-locked'}")).toCompletableFuture();
+        Runnable breakConnection = resultOf(cut);
+
+        Connection holder = shop.begin("LOCK TABLE shop.items");
+        try (holder) {
+            breakConnection.run();
+
+            resultOf(grid.kv().setAsync(key("beside"), "value").toCompletableFuture());
+            assertThatThrownBy(() -> resultOf(put)).hasMessageContainingAll("[UNKNOWN", "its answer was lost");
+        }
     }
 
     @Test

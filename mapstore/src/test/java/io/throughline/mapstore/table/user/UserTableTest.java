@@ -334,7 +334,8 @@ class UserTableTest {
                 "{'name':null}", List.of("23502", "Column: name"),
                 "{'name':'b','balance':-1}", List.of("23514", "Constraint: customers_balance_check"),
                 "{'name':'b','code':'long'}", List.of("22001", "character varying(3)"),
-                "{'name':'b','balance':'1,5'}", List.of("22P02", "1,5"));
+                "{'name':'b','balance':'1,5'}", List.of("22P02", "1,5"),
+                "{'name':'b','balance':'throughline: this write has missed its cutoff'}", List.of("22P02", "numeric"));
         Map<String, CompletableFuture<Void>> refused = new HashMap<>();
         List<CompletableFuture<Void>> good = new ArrayList<>();
         for (String value : bad.keySet()) {
