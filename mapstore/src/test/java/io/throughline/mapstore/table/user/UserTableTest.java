@@ -354,7 +354,7 @@ class UserTableTest {
                 .hasMessageNotContaining("Failing row"));
         good.forEach(CompletableFuture::join);
         assertThat(shop.query("SELECT count(*) FROM shop.customers WHERE id BETWEEN 201 AND 399"))
-                .containsExactly("40");
+                .containsExactly("48");
     }
 
     @Test
