@@ -58,7 +58,7 @@ final class ChangedHazelcastMembers {
     private void withRenamedField() {
         String refusal = refusal(settings, alone());
         assertThat(refusal)
-                .contains("at-most-once: A processor can be applied twice", "interceptors: ", "currentRunnable")
+                .contains("at-most-once: A write can take effect twice", "interceptors: ", "currentRunnable")
                 .contains("hazelcast-5.7.0.jar")
                 .doesNotContain("direct-hits", "conditional-remove");
         String accepted = refusal.replaceAll("(?s).*" + RUN_WITHOUT + "=(\\S+).*", "$1");
