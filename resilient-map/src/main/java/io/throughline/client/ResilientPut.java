@@ -360,12 +360,14 @@ final class ResilientPut {
     private void writeAtShard(@Nullable Permit permit, @Nullable SentAttempt attempt) {
         Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
             Permit.giveBack(permit, failure == null && outcome.applied() && fallbacks.quick(sending.turnNanos()));
-            if (!fallbackIsOver.compareAndSet(false, true)) {
+            // Whoever has called the fallback off completes the result.
+            boolean calledOff = failure == null && !outcome.applied();
+            if (calledOff || !fallbackIsOver.compareAndSet(false, true)) {
                 return;
             }
             if (failure != null) {
                 result.completeExceptionally(verdict(failure));
-            } else if (outcome.applied()) {
+            } else {
                 invalidate();
                 result.complete(ServedBy.SHARD);
             }
