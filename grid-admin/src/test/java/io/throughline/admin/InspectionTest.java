@@ -155,6 +155,7 @@ class InspectionTest {
             REVOKE UPDATE ON kv.entries FROM throughline        | GRANT UPDATE ON kv.entries TO throughline        | lacks UPDATE
             REVOKE pg_read_all_stats FROM throughline           | GRANT pg_read_all_stats TO throughline           | GRANT pg_read_all_stats
             ALTER TABLE kv.entries SET UNLOGGED                 | ALTER TABLE kv.entries SET LOGGED                | is an unlogged table
+            ALTER TABLE throughline.committed_batch SET UNLOGGED | ALTER TABLE throughline.committed_batch SET LOGGED | is an unlogged table
             ALTER TABLE kv.entries ENABLE ROW LEVEL SECURITY    | ALTER TABLE kv.entries DISABLE ROW LEVEL SECURITY | row-level security
             ALTER TABLE kv.entries RENAME COLUMN value TO other | ALTER TABLE kv.entries RENAME COLUMN other TO value | has no column value
             """)

@@ -28,7 +28,7 @@ public final class ShardProbe {
             WITH own AS (
                 SELECT class.oid FROM pg_class AS class JOIN pg_namespace AS schema ON schema.oid = class.relnamespace
                 WHERE (class.relname = 'entries' AND schema.nspname = ANY (?::name[]))
-                   OR (class.relname IN ('grid', 'shard_map', 'writer', 'writer_seen') AND schema.nspname = 'throughline'))
+                   OR (class.relname IN ('grid', 'shard_map', 'writer', 'writer_seen', 'committed_batch') AND schema.nspname = 'throughline'))
             SELECT current_setting('transaction_read_only') = 'on',
                    current_setting('synchronous_standby_names'),
                    current_setting('synchronous_commit'),
