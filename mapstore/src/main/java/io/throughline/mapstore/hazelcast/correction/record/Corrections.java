@@ -50,8 +50,7 @@ final class Corrections {
         records.turnBegins(state.getNow());
         CallTimeouts.renew(state.getOperation());
         Route corrected = records.route(routeOf(state), state);
-        Route route =
-                PrematureDelete.leftOut(RowDecides.around(InterceptorRoute.after(corrected, state), state), state);
+        Route route = RowDecides.around(InterceptorRoute.after(corrected, state), state);
         // The route is chosen first, because that makes a refused commit release its lock.
         Step<?> refusal = ServiceCheck.refusal(hazelcasts, state);
         if (refusal != null) {

@@ -5,15 +5,10 @@ import com.hazelcast.internal.locksupport.LockStore;
 import com.hazelcast.map.MapStoreAdapter;
 import com.hazelcast.map.impl.MapContainerImpl;
 import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.RemoveIfSameOperation;
-import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
-import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import io.throughline.mapstore.hazelcast.shared.RoutedStep;
-import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.lang.StackWalker.Option;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * soon as it has loaded the value, and compares only afterwards (5.7.0, {@code RemoveIfSameOpSteps.LOAD}). If the values differ, the call
  * returns false although the row is gone. That delete is not needed, because the step DELETE sends another one if the values match.
  *
- * <p>Our record stores {@linkplain #leftOut replace the step}. Where a member has Hazelcast's own record stores, only the stack tells that
+ * <p>In our record stores, {@link RowDecides} replaces the step. Where a member has Hazelcast's own record stores, only the stack tells that
  * delete from others, so such a member {@linkplain #proveRecognition proves} at its start that it does.
  */
 public final class PrematureDelete {
@@ -37,26 +32,6 @@ public final class PrematureDelete {
     private static final String PROBE = "throughline-probe";
 
     private PrematureDelete() {}
-
-    /** Must be the outermost route, because the others recognize Hazelcast's step and may replace it themselves. */
-    static @Nullable Route leftOut(@Nullable Route usual, State state) {
-        if (!(state.getOperation() instanceof RemoveIfSameOperation)) {
-            return usual;
-        }
-        return hazelcasts -> {
-            IMapOpStep step = usual == null ? hazelcasts : usual.inPlaceOf(hazelcasts);
-            return step == RemoveIfSameOpSteps.LOAD
-                    ? RoutedStep.waiting(() -> load(state), () -> step.nextStep(state))
-                    : step;
-        };
-    }
-
-    private static void load(State state) {
-        RemoveOpSteps.LOAD.runStep(state);
-        if (state.getOldValue() == null) {
-            state.setResult(false);
-        }
-    }
 
     /** Whether the current call of the map store is such a delete. Costs a microsecond or two. */
     // Each step is a subclass of the enum, and the class of this one step is what is wanted.
