@@ -9,10 +9,13 @@ import java.util.Map;
 /** A mechanism that is taken out, by changing texts in the product's classes, or emptying methods, as they are loaded. */
 @SuppressWarnings("ImmutableEnumChecker") // the lists and maps are unmodifiable copies
 enum Sabotage {
-    /** Members that were replaced write on. */
+    /** Members that were replaced write on. A batch's cutoff, or a claim's condition, would stop those writes too. */
     WRITER_CHECK(
             Run.of("replace-writer").with(8, "java", "claim"),
-            Map.of("epoch = ? AND NOT fenced", "(epoch = ? OR true)")),
+            Map.of(
+                    "epoch = ? AND NOT fenced", "(epoch = ? OR true)",
+                    "> ? THEN '%s' ELSE 'work_mem'", "> ? AND false THEN '%s' ELSE 'work_mem'"),
+            EmptyMethod.ROW_CONDITIONS),
 
     /** Attempts that their clients gave up on overwrite what came after. */
     ROW_GUARD(
@@ -51,19 +54,21 @@ enum Sabotage {
     /** Puts are acknowledged that are on no shard. */
     LOST_STORE(Run.of("kill-standby"), new EmptyMethod("io/throughline/mapstore/store/GridMapStore", "store")),
 
-    /** {@code executeOnKeys} hands a processor null for an entry that expires while other keys are loaded. */
+    /** {@code executeOnKeys} hands a processor null for an entry that expires while other keys are loaded. {@code RowDecides} would hide that. */
     PROCESSOR_OVERWRITES_ROWS(
             Run.of("none").with(3, "java", "bulk"),
             List.of(),
+            EmptyMethod.ROW_CONDITIONS,
             new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/HeldValues", "inPlaceOf")),
 
-    /** A transaction takes its lock only when its turn has come, so other writers get past it. */
+    /** A transaction takes its lock only when its turn has come, so other writers get past it. Its commit does not check the row. */
     TRANSACTION_LOCKS(
             Run.of("none").with(3, "java", "locked"),
             List.of(
                     OtherClass.uncorrected("tx/TxnLockAndGetOperation"),
                     OtherClass.uncorrected("tx/TxnSetOperation"),
                     OtherClass.uncorrected("tx/TxnDeleteOperation")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/TransactionRows", "concern"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/TransactionLocks", "arrived"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/TransactionLocks", "ended")),
 
@@ -88,9 +93,7 @@ enum Sabotage {
                     true)),
 
     /** Conditional writes and entry processors decide on memory, and overwrite what resilient clients have written. */
-    ROW_DECIDES(
-            new Run("none", "java,java,resilient,resilient", "count,list"),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/RowDecides", "dependsOnValue")),
+    ROW_DECIDES(new Run("none", "java,java,resilient,resilient", "count,list"), EmptyMethod.ROW_CONDITIONS),
 
     /** An expired row counts as an entry until it is purged. */
     ROW_EXPIRY(Run.of("none").with(3, "java", "timed"), Map.of("expires_at > now())]]", "expires_at IS NOT NULL)]]")),
@@ -161,6 +164,9 @@ enum Sabotage {
      */
     record EmptyMethod(String owner, String name, boolean inherited) {
 
+        static final EmptyMethod ROW_CONDITIONS =
+                new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/RowDecides", "dependsOnValue");
+
         EmptyMethod(String owner, String name) {
             this(owner, name, false);
         }
@@ -200,10 +206,10 @@ enum Sabotage {
     private final List<OtherClass> otherClasses;
     private final List<OtherCall> otherCalls;
 
-    Sabotage(Run run, Map<String, String> texts) {
+    Sabotage(Run run, Map<String, String> texts, EmptyMethod... emptied) {
         this.run = run;
         this.texts = Map.copyOf(texts);
-        this.emptied = List.of();
+        this.emptied = List.of(emptied);
         this.otherClasses = List.of();
         this.otherCalls = List.of();
     }

@@ -70,6 +70,7 @@ final class SabotageTest {
                         "table/entries/EntriesScans",
                         "table/RowGuard",
                         "table/user/UserStatements",
+                        "statement/Cutoff",
                         "statement/WriterGuard",
                         "statement/CommitGuard")
                 .map(name -> bytes("io/throughline/mapstore/" + name + ".class"))
