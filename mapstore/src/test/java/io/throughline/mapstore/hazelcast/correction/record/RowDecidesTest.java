@@ -496,7 +496,7 @@ class RowDecidesTest {
         assertThat(map.isLocked(key)).isFalse();
     }
 
-    /** A backup's copy interrupts the partition between the commit's store and its next step, so Hazelcast repeats the commit. */
+    /** A backup's copy interrupts the partition between the commit's store and its next step, so Hazelcast would repeat the commit. */
     @Test
     void a_commit_that_meets_its_own_write_is_not_called_refused() throws Exception {
         key = grid.keysOf(grid.member(0), key).get(0);
