@@ -286,7 +286,8 @@ public final class GridMapStore
     /** Returns what {@link #await} does. */
     private @Nullable Object write(Verb verb, Object key, @Nullable Object value) {
         Partition partition = map().partitionOf(key);
-        ReadRow row = premiseOf(key);
+        boolean movesOnlyEnd = verb == Verb.PUT && TimedWrite.of(value).value() == null;
+        ReadRow row = movesOnlyEnd ? null : premiseOf(key);
         if (row != null) {
             premise.remove();
         }

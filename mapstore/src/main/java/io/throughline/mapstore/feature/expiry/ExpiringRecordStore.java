@@ -105,7 +105,12 @@ class ExpiringRecordStore extends GridRecordStore {
         return value;
     }
 
-    void store(Data key, TimedWrite write) {
+    @Override
+    protected void storeEnd(Data key, long ttl, long maxIdle) {
+        store(key, new TimedWrite(null, expiry(Expiry.Change.ALONE, ttl, maxIdle)));
+    }
+
+    private void store(Data key, TimedWrite write) {
         mapStoreContext
                 .getMapStoreWrapper()
                 .store(StoreArguments.of(mapContainer).key(key), write);

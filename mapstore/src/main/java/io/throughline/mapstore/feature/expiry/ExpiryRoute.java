@@ -19,10 +19,8 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
-import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.store.EndingValue;
-import io.throughline.mapstore.store.TimedWrite;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that differ for a map with {@code entry-ttl: row}. Plain puts need none, because {@link ExpiringRecordStore} sees them. */
@@ -110,8 +108,7 @@ final class ExpiryRoute {
         @Override
         public void runStep(State state) {
             ExpiringRecordStore records = (ExpiringRecordStore) state.getRecordStore();
-            Expiry expiry = records.expiry(Expiry.Change.ALONE, state.getTtl(), state.getMaxIdle());
-            records.store(state.getKey(), new TimedWrite(null, expiry));
+            records.storeEnd(state.getKey(), state.getTtl(), state.getMaxIdle());
             state.setNewValue(state.getOldValue()); // Interceptors have changed it as if it were to be stored.
         }
 

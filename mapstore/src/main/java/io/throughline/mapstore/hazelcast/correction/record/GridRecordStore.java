@@ -34,6 +34,7 @@ import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -220,15 +221,16 @@ public class GridRecordStore extends DefaultRecordStore {
 
     /** Runs entry processors, and collects the keys that they write through calls on this map. */
     public void collectWrites(Set<Data> keys, Runnable processors) {
+        Consumer<Data> outer = onWrite;
         onWrite = keys::add;
         try {
             processors.run();
         } finally {
-            onWrite = key -> {};
+            onWrite = outer;
         }
     }
 
-    /** Only a call without steps comes here, or to the next three methods. */
+    /** Only a call without steps comes here, or to the next four methods. */
     @Override
     public @Nullable Object putIfAbsent(Data key, Object value, long ttl, long maxIdle, Address caller) {
         return NestedWrites.decide(this, key, () -> super.putIfAbsent(key, value, ttl, maxIdle, caller));
@@ -248,6 +250,27 @@ public class GridRecordStore extends DefaultRecordStore {
     public boolean remove(Data key, Object expected) {
         return NestedWrites.decide(this, key, () -> super.remove(key, expected));
     }
+
+    /** Hazelcast's would store the value that is in memory. This one stores no value, so its processor's own write stays conditional. */
+    @Override
+    public boolean setTtl(Data key, long ttl) {
+        long now = getNow();
+        new FreshRows(new State(this, null)).loadAtOnce(key);
+        Record copy = getRecordOrNull(key, false);
+        Record record = copy == null ? loadRecordOrNull(key, false, thisAddress, now) : copy;
+        if (record == null) {
+            return false;
+        }
+        storeEnd(key, ttl, Record.UNSET);
+        Object value = record.getValue();
+        collectWrites(
+                new HashSet<>(),
+                () -> updateMemory(record, key, value, value, true, ttl, Record.UNSET, Record.UNSET, now, false));
+        return true;
+    }
+
+    /** Gives a row a new end, and leaves its value alone. By default, rows have no end. */
+    protected void storeEnd(Data key, long ttl, long maxIdle) {}
 
     Shortcut shortcut() {
         return shortcut;

@@ -303,6 +303,27 @@ class RowDecidesTest {
         assertThat(map.executeOnKey(key, new AddOne(Kind.KV))).isEqualTo(101);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_time_to_live_that_a_processor_sets_through_its_map_stores_no_old_value(Kind kind) {
+        IMap<String, Object> map = withZeros(kind);
+        IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap(kind.map());
+        shop.execute(add(kind, 1));
+        assertThat(this.<Boolean>nested(kind, same -> same.setTtl(key, 1, TimeUnit.HOURS)))
+                .isTrue();
+        assertThat(row(kind, key)).containsExactly("1");
+        assertThat(map.getEntryView(key).getTtl()).isGreaterThan(TimeUnit.MINUTES.toMillis(59));
+
+        shop.execute(add(kind, 100));
+        meanwhile = own -> inside.setTtl(own, 1, TimeUnit.HOURS);
+        assertThat(map.executeOnKey(key, new AddOne(kind))).isEqualTo(102);
+
+        shop.execute(delete(kind));
+        assertThat(this.<Boolean>nested(kind, same -> same.setTtl(key, 1, TimeUnit.HOURS)))
+                .isFalse();
+        assertThat(row(kind, key)).isEmpty();
+    }
+
     /** Makes a call from a processor of the other key. */
     private <T> T nested(Kind kind, Function<IMap<String, Object>, T> call) {
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap(kind.map());
