@@ -402,12 +402,14 @@ public final class GridMapStore
 
     @Override
     public <T extends @Nullable Object> T decideOn(Object key, ReadRow row, Supplier<T> call) {
-        Premise outer = premiseOf(key) == null ? premise.get() : null;
+        Premise outer = premise.get();
+        boolean sameKey = premiseOf(key) != null;
         premise.set(new Premise(key, row));
         try {
             return call.get();
         } finally {
-            premise.set(outer);
+            boolean written = premise.get() == null;
+            premise.set(sameKey && written ? null : outer);
         }
     }
 

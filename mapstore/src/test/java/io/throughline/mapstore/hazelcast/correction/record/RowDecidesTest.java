@@ -312,7 +312,9 @@ class RowDecidesTest {
         assertThat(this.<Boolean>nested(kind, same -> same.setTtl(key, 1, TimeUnit.HOURS)))
                 .isTrue();
         assertThat(row(kind, key)).containsExactly("1");
-        assertThat(map.getEntryView(key).getTtl()).isGreaterThan(TimeUnit.MINUTES.toMillis(59));
+        if (kind != Kind.KEPT) { // Its change feed may have dropped the entry.
+            assertThat(map.getEntryView(key).getTtl()).isGreaterThan(TimeUnit.MINUTES.toMillis(59));
+        }
 
         shop.execute(add(kind, 100));
         meanwhile = own -> inside.setTtl(own, 1, TimeUnit.HOURS);
@@ -322,6 +324,20 @@ class RowDecidesTest {
         assertThat(this.<Boolean>nested(kind, same -> same.setTtl(key, 1, TimeUnit.HOURS)))
                 .isFalse();
         assertThat(row(kind, key)).isEmpty();
+    }
+
+    @Test
+    void a_nested_processor_keeps_its_condition_after_a_call_that_stores_nothing() {
+        withZeros(Kind.KV);
+        IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
+        meanwhile = own -> {
+            meanwhile = any -> {};
+            shop.execute(add(Kind.KV, 100));
+            inside.putIfAbsent(own, "7");
+        };
+
+        assertThat(this.<Integer>nested(Kind.KV, map -> map.executeOnKey(key, new AddOne(Kind.KV))))
+                .isEqualTo(101);
     }
 
     /** Makes a call from a processor of the other key. */
