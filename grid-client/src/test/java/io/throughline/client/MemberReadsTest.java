@@ -8,8 +8,6 @@ import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
 import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceAware;
-import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
@@ -324,7 +322,10 @@ class MemberReadsTest {
         }
     }
 
-    /** The processor belongs to another map, so nothing enters the queue of the map that it writes. */
+    /**
+     * The processor belongs to another map, so nothing enters the queue of the map that it writes. It is not {@code HazelcastInstanceAware},
+     * because such a processor would wait for a load of its own entry, and so delete only after the read has ended.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_row_that_was_loaded_before_a_delete_does_not_enter_memory(boolean byProcessor) throws Exception {
@@ -343,7 +344,10 @@ class MemberReadsTest {
                     .execute(new PartitionTask(Partitions.of(client, key), loaded::join));
             deletes.add(
                     byProcessor
-                            ? other.submitToKey(key, new DeleteInKv())
+                            ? other.submitToKey(key, entry -> {
+                                owner.getMap("kv").delete(key);
+                                return true;
+                            })
                             : owner.getMap("kv").deleteAsync(key));
         });
         try {
@@ -355,23 +359,6 @@ class MemberReadsTest {
 
         assertThat(read.join()).containsEntry(key, cached(null));
         assertThat(grid.kv().get(key)).isNull();
-    }
-
-    private static final class DeleteInKv implements EntryProcessor<String, String, Boolean>, HazelcastInstanceAware {
-        private static final long serialVersionUID = 1;
-
-        private transient @Nullable HazelcastInstance member;
-
-        @Override
-        public void setHazelcastInstance(HazelcastInstance instance) {
-            member = instance;
-        }
-
-        @Override
-        public Boolean process(Map.Entry<String, String> entry) {
-            Objects.requireNonNull(member).getMap("kv").delete(entry.getKey());
-            return true;
-        }
     }
 
     @Test
