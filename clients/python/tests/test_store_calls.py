@@ -22,7 +22,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
     ("set", lambda kv, key: kv.set(key, "new"), {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
     ("put", lambda kv, key: kv.put(key, "new"), {ABSENT: (None, 1, 1), COLD: ("old", 1, 1), WARM: ("old", 1, 0)}),
     ("put_all", lambda kv, key: kv.put_all({key: "new"}) and None, {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
-    ("put_if_absent", lambda kv, key: kv.put_if_absent(key, "new"), {ABSENT: (None, 1, 1), COLD: ("old", 0, 1), WARM: ("old", 0, 0)}),
+    ("put_if_absent", lambda kv, key: kv.put_if_absent(key, "new"), {ABSENT: (None, 1, 1), COLD: ("old", 0, 1), WARM: ("old", 0, 1)}),
     ("replace", lambda kv, key: kv.replace(key, "new"), {ABSENT: (None, 0, 1), COLD: ("old", 1, 1), WARM: ("old", 1, 0)}),
     (
         "replace_if_same",
@@ -32,7 +32,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
     (
         "replace_if_same, another value",
         lambda kv, key: kv.replace_if_same(key, "another", "new"),
-        {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 0)},
+        {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 1)},
     ),
     ("remove", lambda kv, key: kv.remove(key), {ABSENT: (None, 0, 1), COLD: ("old", 1, 1), WARM: ("old", 1, 0)}),
     (
@@ -43,7 +43,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
     (
         "remove_if_same, another value",
         lambda kv, key: kv.remove_if_same(key, "another"),
-        {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 0)},
+        {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 1)},
     ),
     ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
     ("evict", lambda kv, key: kv.evict(key), {ABSENT: (False, 0, 0), COLD: (False, 0, 0), WARM: (True, 0, 0)}),
@@ -65,7 +65,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
     (
         "remove_all by predicate",
         lambda kv, key: kv.remove_all(sql(f"__key = '{key}'")),
-        {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 1, 0)},
+        {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 1, 1)},
     ),
 ]
 
