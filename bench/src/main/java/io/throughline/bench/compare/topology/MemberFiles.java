@@ -37,9 +37,7 @@ final class MemberFiles {
         long silence = Peer.LONGEST_PAUSE.toSeconds();
         return hazelcastYaml
                         .replaceFirst("(resolution\\.heartbeat\\.count: )\\d+", "$1" + 0)
-                        .replaceFirst(
-                                "( +hazelcast\\.)(max\\.no\\.heartbeat\\.seconds: )\\d+",
-                                "$1$2" + silence + "\n$1client.$2" + silence)
+                        .replaceAll("(max\\.no\\.heartbeat\\.seconds: )\\d+", "$1" + silence)
                 + MAJORITY;
     }
 
