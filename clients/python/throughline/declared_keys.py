@@ -53,7 +53,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "fallback.direct-timeout": {"default": 15, "bounds": [1, 600]},
     "fallback.overlay": {"default": 5, "bounds": [1, 3600]},
     "fallback.connections": {"default": 4, "bounds": [1, 100]},
-    "fallback.queue-limit": {"default": 1000, "bounds": [1, 1000000]},
+    "fallback.queue-limit": {"default": 5000, "bounds": [1, 1000000]},
     "undeclared-maps": {"choices": ["refuse", "memory", "store"]},
     "whole-map-calls": {"default": "memory", "choices": ["stored", "memory", "refuse"]},
     "entry-ttl": {"default": "memory", "choices": ["row", "memory"]},

@@ -246,7 +246,7 @@ final class Keys {
             "The maximum number of connections from one client to one shard."));
     static final Whole FALLBACK_QUEUE = FALLBACK.add(new Whole(
             "queue-limit",
-            new Bounds<>(1_000, 1, 1_000_000, WAITING),
+            new Bounds<>(5_000, 1, 1_000_000, WAITING),
             "How many reads, and how many writes, may wait for one shard in one client. Further ones are refused."));
 
     static final Choice<UndeclaredMaps> UNDECLARED_MAPS = ROOT.add(new Choice<>(
