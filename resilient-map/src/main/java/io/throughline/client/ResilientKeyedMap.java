@@ -13,6 +13,7 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.CacheWriter;
 import io.throughline.mapstore.hazelcast.access.MemberReader;
 import io.throughline.mapstore.hazelcast.access.NearCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
@@ -61,6 +62,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private final IMap<Object, Object> map;
     private final CacheReader cache;
+    private final CacheWriter writer;
     private final @Nullable NearCopies near;
     private final @Nullable MemberReader reader;
     private final DirectMap rows;
@@ -71,6 +73,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     ResilientKeyedMap(HazelcastInstance hazelcast, String name, DirectMap rows, Fallbacks fallbacks) {
         this.map = hazelcast.getMap(name);
+        this.writer = new CacheWriter(hazelcast, map);
         this.near = NearCopies.of(hazelcast, map, fallbacks.config().overlay());
         if (near != null) {
             this.cache = near::load;
@@ -83,7 +86,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         this.reader = MemberReader.of(hazelcast, name, near);
         this.rows = rows;
         this.fallbacks = fallbacks;
-        this.members = new ThroughMembers(map, cache, objects, fallbacks);
+        this.members = new ThroughMembers(map, cache, writer, objects, fallbacks);
         this.gets = new SharedGets<>(name, reader, objects, fallbacks, this::started);
     }
 
@@ -267,7 +270,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<ServedBy> started(DirectOperation operation, K key, Object stored) {
-        ResilientPut put = new ResilientPut(map, operation, key, rows.inAttempt(stored), fallbacks, false);
+        ResilientPut put = new ResilientPut(writer, operation, key, rows.inAttempt(stored), fallbacks, false);
         Object sameKey = rows.hasSerializedKeys() && isWriting(operation.key()) ? objects.key(key) : null;
         CompletableFuture<ServedBy> outcome = inTurn(operation, Kind.PUT, turn -> {
             if (sameKey != null && !sameKey.equals(objects.key(key))) {
@@ -444,7 +447,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private CompletableFuture<ServedBy> add(ManyPuts puts, K key, V value) {
         Object stored = objects.value(value);
         ResilientPut put = new ResilientPut(
-                map, rows().put(objects.key(key), stored), key, rows.inAttempt(stored), fallbacks, true);
+                writer, rows().put(objects.key(key), stored), key, rows.inAttempt(stored), fallbacks, true);
         return measured(Operation.PUT, puts.add(put, outcomeOf(put, key, stored)), served -> served);
     }
 

@@ -1,6 +1,5 @@
 package io.throughline.client;
 
-import com.hazelcast.map.IMap;
 import io.throughline.client.MemberAnswer.Kind;
 import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
@@ -10,17 +9,15 @@ import io.throughline.client.direct.SentAttempt;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.hazelcast.access.CacheWriter;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +40,7 @@ final class ResilientPut {
     /** What the next put of the turn takes over from an attempt. */
     private record Asked(Permit permit, long deadline) {}
 
-    private final IMap<Object, Object> map;
+    private final CacheWriter cache;
     private final DirectOperation operation;
 
     /** The application's own object, by which its Near Cache knows the entry. */
@@ -77,13 +74,13 @@ final class ResilientPut {
     private volatile CompletableFuture<Void> evicted = DONE;
 
     ResilientPut(
-            IMap<Object, Object> map,
+            CacheWriter cache,
             DirectOperation operation,
             Object key,
             Object value,
             Fallbacks fallbacks,
             boolean ofMany) {
-        this.map = map;
+        this.cache = cache;
         this.operation = operation;
         this.key = key;
         this.value = value;
@@ -164,8 +161,8 @@ final class ResilientPut {
     private void send(Permit permit, SentAttempt attempt) {
         begin();
         asked = new Asked(permit, attempt.attempt().deadline());
-        CompletableFuture<Void> answer =
-                set(map, key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
+        CompletableFuture<?> answer =
+                cache.set(key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> timedOut(permit, attempt));
         Stages.whenDone(answer, (done, failure) -> {
             timeout.cancel(false);
@@ -202,7 +199,7 @@ final class ResilientPut {
             attempts.put(put, attempt);
             envelopes.put(put.key, new AttemptEnvelope(attempt.attempt(), put.value));
         }
-        CompletableFuture<Void> answer = sent(() -> first.map.setAllAsync(envelopes));
+        CompletableFuture<?> answer = first.cache.setAll(envelopes);
         AtomicBoolean settled = new AtomicBoolean();
         Future<?> timeout = first.fallbacks.after(patience, () -> {
             if (settled.compareAndSet(false, true)) {
@@ -245,7 +242,7 @@ final class ResilientPut {
         if (!answer.isLasting() || !sending.callOff() || !fallbackIsOver.compareAndSet(false, true)) {
             return;
         }
-        ResilientPut alone = new ResilientPut(map, operation, key, value, fallbacks, true);
+        ResilientPut alone = new ResilientPut(cache, operation, key, value, fallbacks, true);
         Stages.whenDone(alone.result, (served, failed) -> {
             evicted = alone.evicted;
             Stages.complete(result, served, failed);
@@ -265,20 +262,6 @@ final class ResilientPut {
             altered(answer);
         } else {
             fallBack(null, attempt);
-        }
-    }
-
-    static CompletableFuture<Void> set(IMap<Object, Object> map, Object key, AttemptEnvelope envelope, long ttlMillis) {
-        return sent(() -> ttlMillis == 0
-                ? map.setAsync(key, envelope)
-                : map.setAsync(key, envelope, ttlMillis, TimeUnit.MILLISECONDS));
-    }
-
-    private static CompletableFuture<Void> sent(Supplier<CompletionStage<Void>> call) {
-        try {
-            return call.get().toCompletableFuture();
-        } catch (RuntimeException notSent) {
-            return CompletableFuture.failedFuture(notSent);
         }
     }
 
@@ -389,6 +372,6 @@ final class ResilientPut {
     }
 
     private void invalidate() {
-        evicted = fallbacks.invalidations().of(map.getName(), operation.key());
+        evicted = fallbacks.invalidations().of(cache.map(), operation.key());
     }
 }

@@ -11,6 +11,7 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.CacheWriter;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A write goes to its member as a new attempt with a long deadline. If that fails, the shard seals the attempt out and says whether the
  * row has taken it, so the outcome is as certain as after a fallback. Thread-safe.
  */
-record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects objects, Fallbacks fallbacks) {
+record ThroughMembers(
+        IMap<Object, Object> map, CacheReader cache, CacheWriter writer, RowObjects objects, Fallbacks fallbacks) {
 
     private static final DirectOutcome APPLIED = new DirectOutcome(true, null);
 
@@ -56,7 +58,7 @@ record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects ob
                 () -> write(
                                 put,
                                 value,
-                                envelope -> ResilientPut.set(map, key, envelope, put.ttlMillis())
+                                envelope -> writer.set(key, envelope, put.ttlMillis())
                                         .thenApplyAsync(done -> APPLIED, Runnable::run))
                         .thenApply(applied -> ServedBy.CACHE));
     }

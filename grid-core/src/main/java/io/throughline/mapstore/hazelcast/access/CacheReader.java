@@ -1,13 +1,12 @@
 package io.throughline.mapstore.hazelcast.access;
 
-import com.hazelcast.client.impl.ClientDelegatingFuture;
 import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
+import com.hazelcast.client.impl.proxy.ClientMapProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationFuture;
-import com.hazelcast.client.map.impl.nearcache.NearCachedClientMapProxy;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ThreadUtil;
@@ -25,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Reads a key from the member that owns it, never from the client's Near Cache. Thread-safe.
  *
  * <p>A Near Cache with settings of the application's own can stay wrong for ever, and {@link NearCopies} reads those with the supported
- * settings. Hazelcast's API has no get that skips the Near Cache, so this class sends the request itself.
+ * settings. Hazelcast's API has no get that skips the Near Cache, so this class sends the request itself. That also keeps a client's
+ * answers out of the common pool ({@link CacheWriter}).
  */
 public interface CacheReader {
 
@@ -41,7 +41,7 @@ public interface CacheReader {
                                     : member.getNodeEngine().toObject(Serialization.forHazelcast(value)),
                             Runnable::run);
         }
-        if (hazelcast instanceof HazelcastClientProxy proxy && map instanceof NearCachedClientMapProxy) {
+        if (hazelcast instanceof HazelcastClientProxy proxy && map instanceof ClientMapProxy) {
             HazelcastClientInstanceImpl client = proxy.client;
             return key -> fromOwner(client, map.getName(), key);
         }
@@ -80,8 +80,10 @@ public interface CacheReader {
     }
 
     private static CompletableFuture<Object> fromOwner(HazelcastClientInstanceImpl client, String map, Object key) {
-        return new ClientDelegatingFuture<>(
-                ask(client, map, key), client.getSerializationService(), MapGetCodec::decodeResponse);
+        return ask(client, map, key)
+                .thenApplyAsync(
+                        answer -> client.getSerializationService().toObject(MapGetCodec.decodeResponse(answer)),
+                        Runnable::run);
     }
 
     private static ClientInvocationFuture ask(HazelcastClientInstanceImpl client, String map, Object key) {
