@@ -4,9 +4,11 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
+import io.throughline.localmembers.MemberProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -88,6 +90,21 @@ class MetricsTest {
             }
         }
         return MEMBERS_METRIC.matcher(asked).results().map(MatchResult::group).distinct();
+    }
+
+    /** Members look at their partitions from their start, for the metrics and the console. */
+    @Test
+    void the_partitions_were_arranged_when_all_members_had_joined() throws IOException {
+        String arrangement = "Initializing cluster partition table";
+        List<String> logs = new ArrayList<>();
+        for (MemberProcess member : grid.members()) {
+            logs.add(Files.readString(member.log()));
+        }
+
+        assertThat(logs.stream().filter(log -> log.contains(arrangement)))
+                .singleElement()
+                .satisfies(log ->
+                        assertThat(log.substring(0, log.indexOf(arrangement))).contains("Members {size:3"));
     }
 
     @Test

@@ -1,12 +1,11 @@
 package io.throughline.member.console;
 
 import com.hazelcast.client.Client;
-import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.partition.Partition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.member.console.MemberFigures.ClientFigures;
 import io.throughline.member.console.MemberFigures.MapFigures;
@@ -95,12 +94,9 @@ final class OwnFigures {
     private List<Partitions> partitions() {
         Map<String, Integer> owned = new LinkedHashMap<>();
         grid.config().shardNames().forEach(shard -> owned.put(shard, 0));
-        Member self = hazelcast.getCluster().getLocalMember();
-        for (Partition partition : hazelcast.getPartitionService().getPartitions()) {
-            if (self.equals(partition.getOwner())) {
-                owned.merge(grid.shardOf(partition.getPartitionId()), 1, Integer::sum);
-            }
-        }
+        MemberInternals.of(hazelcast)
+                .ownedPartitions()
+                .forEach(partition -> owned.merge(grid.shardOf(partition), 1, Integer::sum));
         List<Partitions> partitions = new ArrayList<>();
         owned.forEach((shard, count) -> partitions.add(new Partitions(shard, count)));
         return partitions;

@@ -1,23 +1,21 @@
 package io.throughline.member.metrics;
 
 import com.hazelcast.cluster.Cluster;
-import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.partition.Partition;
-import com.hazelcast.partition.PartitionService;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 
 /** The cluster as this member sees it. */
 public final class ClusterMeters implements MeterBinder {
 
     private final Cluster cluster;
-    private final PartitionService partitions;
+    private final MemberInternals internals;
 
     public ClusterMeters(HazelcastInstance member) {
         this.cluster = member.getCluster();
-        this.partitions = member.getPartitionService();
+        this.internals = MemberInternals.of(member);
     }
 
     @Override
@@ -25,16 +23,10 @@ public final class ClusterMeters implements MeterBinder {
         Gauge.builder("throughline.cluster.members", () -> cluster.getMembers().size())
                 .description("members that this member sees")
                 .register(registry);
-        Gauge.builder("throughline.partitions.owned", this::owned)
+        Gauge.builder(
+                        "throughline.partitions.owned",
+                        () -> internals.ownedPartitions().count())
                 .description("partitions that this member owns")
                 .register(registry);
-    }
-
-    private long owned() {
-        Member self = cluster.getLocalMember();
-        return partitions.getPartitions().stream()
-                .map(Partition::getOwner)
-                .filter(self::equals)
-                .count();
     }
 }

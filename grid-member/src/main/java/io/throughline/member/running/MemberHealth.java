@@ -133,7 +133,7 @@ final class MemberHealth implements AutoCloseable {
         RoutesSource routes = RoutesSource.of(hazelcast);
         Probe<Boolean> safe = new Probe<>(
                 "partitions",
-                PartitionSafety.of(hazelcast)::isSafe,
+                PartitionSafety.of(hazelcast, grid.config().members())::isSafe,
                 isSafe -> List.of(Check.of(
                                 "partitions",
                                 isSafe

@@ -6,6 +6,7 @@ import io.throughline.member.health.TimeLimited;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Whether this member's partitions have all their backups, in sync. Hazelcast's own {@code isLocalMemberSafe} has every partition
@@ -44,12 +45,15 @@ final class PartitionSafety {
         this.nanoTime = nanoTime;
     }
 
-    static PartitionSafety of(HazelcastInstance hazelcast) {
+    /** @param members the intended size of the cluster, at which its partitions are arranged unless a call has needed them earlier */
+    static PartitionSafety of(HazelcastInstance hazelcast, int members) {
         MemberInternals member = MemberInternals.of(hazelcast);
+        Supplier<Boolean> inSync = () -> member.arrangePartitionsAt(members)
+                && hazelcast.getPartitionService().isLocalMemberSafe();
         return new PartitionSafety(
                 new TimeLimited<>(member::isPartitionTableSafe, ANSWER_WITHIN)::get,
                 member::partitionTableStamp,
-                new TimeLimited<>(hazelcast.getPartitionService()::isLocalMemberSafe, ANSWER_WITHIN)::get,
+                new TimeLimited<>(inSync, ANSWER_WITHIN)::get,
                 System::nanoTime);
     }
 

@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.servicemanager.impl.ServiceManagerImpl;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Tells the state of a member and of its partitions, where Hazelcast's public API does not. Thread-safe. */
 public final class MemberInternals {
@@ -58,6 +59,26 @@ public final class MemberInternals {
     /** How many members own partitions. */
     public int partitionOwners() {
         return node.partitionService.getMemberPartitionsMap().size();
+    }
+
+    /** Unlike Hazelcast's {@code Partition.getOwner}, this does not make a cluster arrange its partitions. */
+    public IntStream ownedPartitions() {
+        return IntStream.range(0, partitionCount())
+                .filter(partition ->
+                        node.partitionService.getPartition(partition, false).isLocal());
+    }
+
+    /**
+     * Has a new cluster arrange its partitions if it has this many members. An earlier arrangement would have to migrate to the others.
+     *
+     * @return false if this member still waits for that arrangement
+     */
+    public boolean arrangePartitionsAt(int members) {
+        if (node.partitionService.isPartitionAssignmentDone() || clusterSize() < members) {
+            return true;
+        }
+        node.partitionService.firstArrangement();
+        return node.partitionService.isPartitionAssignmentDone();
     }
 
     public int partitionCount() {
