@@ -94,6 +94,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "speed-ups.direct-hits": {"default": True},
     "speed-ups.gathered-hits": {"default": True},
     "speed-ups.gathered-misses": {"default": True},
+    "speed-ups.gathered-writes": {"default": True},
     "speed-ups.shared-commits": {"default": True},
     "speed-ups.combined-writes": {"default": True},
     "speed-ups.combined-processors": {"default": True},

@@ -184,6 +184,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Loads the rows for the cache misses of clients without an operation. It needs gathered-hits.",
             "Each cache miss runs as an operation."),
+    GATHERED_WRITES(
+            Kind.SPEED_UP,
+            LackedBy.BOTH,
+            "Lets the sets and puts of clients that share a commit also share their backup messages. It needs gathered-hits and coalesced-writes.",
+            "Each write runs Hazelcast's steps, and sends a message of its own to each backup replica."),
     SHARED_COMMITS(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

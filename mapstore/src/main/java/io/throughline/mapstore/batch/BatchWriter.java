@@ -438,7 +438,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             if (spans != null) {
                 spans.committed(rows, nanos);
             }
-            acknowledge(rows, reply);
+            BatchEnd.after(() -> acknowledge(rows, reply));
             return SendResult.ENDED;
         }
         if (!reply.writer().fenced() && reply.writer().epoch() == stamp.epoch()) {

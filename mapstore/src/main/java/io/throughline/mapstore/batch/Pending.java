@@ -288,6 +288,11 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         }
     }
 
+    /** Tells whether {@link #await} would return at once. */
+    public final boolean needsNoWait() {
+        return isEnded() || isOverdue();
+    }
+
     private boolean isEnded() {
         Phase now = phase.get();
         return now == Phase.DONE || now == Phase.GIVEN_UP;

@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
+import io.throughline.mapstore.hazelcast.speedup.BackupBatch;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,9 @@ public final class PatchAttributes {
         }
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_EVICTIONS.key())) {
             attributes.put(EvictionMessage.ATTRIBUTE, "1");
+        }
+        if (!attributes.containsKey(PREFIX + Patch.GATHERED_WRITES.key())) {
+            attributes.put(BackupBatch.ATTRIBUTE, BackupBatch.VERSION);
         }
         if (!attributes.containsKey(PREFIX + Patch.TIME_TO_LIVE.key())) {
             attributes.put(CopyEviction.PARTITIONS_ATTRIBUTE, "1"); // That patch installs our record stores.

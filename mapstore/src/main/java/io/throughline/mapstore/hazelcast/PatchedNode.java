@@ -35,6 +35,7 @@ import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
+import io.throughline.mapstore.hazelcast.speedup.BatchReceiver;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
 import io.throughline.mapstore.hazelcast.speedup.PromptMigrations;
 import io.throughline.mapstore.hazelcast.speedup.PromptPromotions;
@@ -58,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * properly, and this class uses them for every connection to another member.
  *
  * <p>The others are {@link MemberLease}, {@link ForgottenMaster},
- * {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
+ * {@link HeldBackups}, {@link BatchReceiver}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -104,6 +105,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         private final WriteCoalescer coalescer;
         private final HeldBackups backups;
+        private final BatchReceiver batches;
         private final MemberLease lease;
         private final BackupHooks backupHooks = new BackupHooks();
         private final PatchStates states;
@@ -121,6 +123,7 @@ public final class PatchedNode extends DefaultNodeContext {
             this.joinAttempts = new JoinAttempts(node);
             this.coalescer = new WriteCoalescer(node);
             this.backups = new HeldBackups(node);
+            this.batches = new BatchReceiver(node, backups);
             this.lease = new MemberLease(node);
             this.locks = new StoredSubsystem(node.hazelcastInstance);
             states.install(HeldBackups::link, Patch.MIGRATION_BACKUPS);
@@ -233,7 +236,7 @@ public final class PatchedNode extends DefaultNodeContext {
                     ? new BackupAcks(node.getNodeEngine())
                     : node.getNodeEngine().getPacketDispatcher();
             return new InboundHandler[] {
-                new PacketDecoder(connection, lease.before(backups.before(backupHooks.before(packets))))
+                new PacketDecoder(connection, lease.before(batches.before(backups.before(backupHooks.before(packets)))))
             };
         }
     }

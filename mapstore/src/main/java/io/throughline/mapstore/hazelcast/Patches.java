@@ -29,14 +29,17 @@ import io.throughline.mapstore.hazelcast.correction.record.OperationQueues;
 import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
 import io.throughline.mapstore.hazelcast.correction.transaction.Commits;
+import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.shared.MapGets;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
+import io.throughline.mapstore.hazelcast.speedup.BatchedBackups;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.GatheredHits;
 import io.throughline.mapstore.hazelcast.speedup.GatheredMisses;
+import io.throughline.mapstore.hazelcast.speedup.GatheredWrites;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.MemberEvictions;
 import io.throughline.mapstore.hazelcast.speedup.MemberReads;
@@ -45,6 +48,7 @@ import io.throughline.mapstore.hazelcast.view.SharedViews;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -119,6 +123,7 @@ public final class Patches implements AutoCloseable {
     private Consumer<String> beforeMemoryScan = map -> {};
     private @Nullable Hooks hooks;
     private @Nullable Executor storePool;
+    private volatile @Nullable GatheredWrites writes;
     private volatile boolean hasRecordStores;
     private volatile boolean closed;
 
@@ -253,6 +258,7 @@ public final class Patches implements AutoCloseable {
         GatheredMisses misses =
                 new GatheredMisses(engine, memory, counts, mapLanes, !states.isSwitchedOff(Patch.GATHERED_MISSES));
         gatherReads(misses);
+        gatherWrites(memory);
         install(Patch.MEMBER_READS, hooks -> MemberReads.putInto(hooks.messages(), engine, memory, counts, mapLanes));
         states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
         install(Patch.MEMBER_EVICTIONS, hooks -> MemberEvictions.putInto(hooks.messages(), engine, memory));
@@ -358,11 +364,32 @@ public final class Patches implements AutoCloseable {
 
     /** The reads are gathered behind the heap's gates, and answered from our record stores. */
     private void gatherReads(GatheredMisses misses) {
-        install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, misses));
+        install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, misses, () -> writes));
         states.missingWithout(Patch.GATHERED_HITS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
         states.install(() -> {}, Patch.GATHERED_MISSES);
         states.missingWithout(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
         switchOffWith(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
+    }
+
+    /** The acknowledgements of batches come by way of the excuses, and are answered on the thread that reads them. */
+    private void gatherWrites(MemoryHits memory) {
+        BackupHooks backups = engine.getServiceOrNull(BackupHooks.SERVICE_NAME);
+        if (backups == null) {
+            return; // Only PatchedNode's connections carry batches.
+        }
+        String obstacle = BatchedBackups.obstacleIn(engine);
+        if (obstacle != null) {
+            states.mark(State.SWITCHED_OFF, obstacle, Patch.GATHERED_WRITES);
+        }
+        switchOffWith(Patch.GATHERED_WRITES, Patch.GATHERED_HITS, Patch.COALESCED_WRITES);
+        states.install(
+                () -> writes = new GatheredWrites(engine, memory, new BatchedBackups(engine, backups)),
+                Patch.GATHERED_WRITES);
+        states.missingWithout(
+                Patch.GATHERED_WRITES, Patch.GATHERED_HITS, Patch.COALESCED_WRITES, Patch.EXCUSED_BACKUPS);
+        if (states.status(Patch.GATHERED_WRITES).state() != State.ACTIVE) {
+            writes = null;
+        }
     }
 
     private void switchOffWith(Patch speedUp, Patch... needed) {
@@ -408,6 +435,7 @@ public final class Patches implements AutoCloseable {
             lanes.all().forEach(ShardLanes::checkProgress);
             earlyLoads.checkProgress();
             misses.checkProgress();
+            Optional.ofNullable(writes).ifPresent(GatheredWrites::checkProgress);
             PatchedNode.checkProgress(engine.getNode());
         }
     }

@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Wraps the pool on which Hazelcast calls map stores, and decides which thread takes each step. A put's path to its shard begins here:
+ * Wraps the pool on which Hazelcast calls map stores, and decides which thread takes each step. Unless a put is gathered ({@code GatheredWrites}), its path to the shard begins here:
  *
  * <ol>
  *   <li>{@link #execute} gets the put's store from the partition thread. A single store or delete that needs no load goes to the write lane

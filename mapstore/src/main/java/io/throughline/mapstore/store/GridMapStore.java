@@ -23,9 +23,10 @@ import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
-import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.hazelcast.speedup.GatheredWrites;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Fingerprint;
@@ -65,7 +66,7 @@ public final class GridMapStore
         implements MapStore<Object, Object>,
                 PostProcessingMapStore,
                 MapLoaderLifecycleSupport,
-                EarlyLoads.Store,
+                GatheredWrites.Store,
                 StoreErrors.Source,
                 StoreArguments.Source,
                 GridRecordStore.Source {
@@ -252,7 +253,7 @@ public final class GridMapStore
                             verb,
                             key,
                             value,
-                            map().partitionOf(key),
+                            map().partitionOf(key).getPartitionId(),
                             conditions.expected().applyAsLong(key)));
         });
         return writes;
@@ -277,7 +278,7 @@ public final class GridMapStore
         for (Object key : keys) {
             Partition partition = map().partitionOf(key);
             if (!isOfBackup(partition)) {
-                writes.add(key, () -> pending(Verb.REMOVE, key, null, partition, Fingerprint.ANY));
+                writes.add(key, () -> pending(Verb.REMOVE, key, null, partition.getPartitionId(), Fingerprint.ANY));
             }
         }
         writes.end(map().table().keyType()::print);
@@ -291,7 +292,8 @@ public final class GridMapStore
         if (row != null) {
             premise.remove();
         }
-        PendingWrite write = pending(verb, key, value, partition, row == null ? Fingerprint.ANY : row.fingerprint());
+        PendingWrite write = pending(
+                verb, key, value, partition.getPartitionId(), row == null ? Fingerprint.ANY : row.fingerprint());
         if (!isOfBackup(partition)) {
             submit(write);
             return await(write, key, null);
@@ -307,7 +309,20 @@ public final class GridMapStore
      */
     public PendingWrite check(Object key, TimedWrite write, long expected) {
         Verb verb = write.value() == null ? Verb.REMOVE : Verb.PUT;
-        return pending(verb, key, write, map().partitionOf(key), expected);
+        return pending(verb, key, write, map().partitionOf(key).getPartitionId(), expected);
+    }
+
+    @Override
+    public PendingWrite beginStore(Object key, Object value, Expiry expiry, int partition, Runnable ended) {
+        PendingWrite write = pending(Verb.PUT, key, new TimedWrite(value, expiry), partition, Fingerprint.ANY);
+        write.whenDone(ended);
+        submit(write);
+        return write;
+    }
+
+    @Override
+    public @Nullable Object endStore(PendingWrite write, Object key) {
+        return await(write, key, null);
     }
 
     /** Tells the map's features that a queued write has an outcome. */
@@ -315,13 +330,13 @@ public final class GridMapStore
         map().features().forEach(feature -> feature.storeEnded(write));
     }
 
-    private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition, long expected) {
+    private PendingWrite pending(Verb verb, Object key, @Nullable Object given, int partition, long expected) {
         MapWiring map = map();
         TimedWrite timed = TimedWrite.of(given);
         Object value = timed.value();
         Attempt attempt = value == null ? null : map.attempts().take(value);
         try {
-            RowAddress row = map.address(verb, key, partition.getPartitionId());
+            RowAddress row = map.address(verb, key, partition);
             refuseUnopened(row, value);
             if (value != null) {
                 map.features().forEach(feature -> feature.check(verb, row, value));

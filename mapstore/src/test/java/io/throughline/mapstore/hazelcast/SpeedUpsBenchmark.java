@@ -1,5 +1,7 @@
 package io.throughline.mapstore.hazelcast;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.PatchStatus.Kind;
@@ -106,8 +108,12 @@ class SpeedUpsBenchmark {
 
     private static List<Row> rowsOf(String speedUp) {
         return switch (speedUp) {
-            case CONTROL, "stacked-stores", "coalesced-writes", "inline-backup-acks" -> List.of(SETS);
-            case "early-loads" -> List.of(Row.of("puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE)));
+            case CONTROL, "gathered-writes", "coalesced-writes" -> List.of(SETS);
+            // A write with a max-idle time is not gathered.
+            case "stacked-stores", "inline-backup-acks" ->
+                List.of(Row.of("idle-sets", IN_FLIGHT, map -> map.setAsync(key(KEYS), VALUE, 5, SECONDS, 5, SECONDS)));
+            case "early-loads" ->
+                List.of(Row.of("idle-puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE, 5, SECONDS, 5, SECONDS)));
             case "gathered-misses" -> List.of(Row.of("misses", IN_FLIGHT, map -> map.getAsync(key(KEYS))));
             case "direct-hits" ->
                 List.of(Row.of(

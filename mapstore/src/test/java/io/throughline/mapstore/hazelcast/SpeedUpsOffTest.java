@@ -177,6 +177,7 @@ class SpeedUpsOffTest {
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
             case GATHERED_HITS -> answersWithoutOperations(grid, kv, key -> kv.set(key, "v", 1, TimeUnit.MINUTES));
             case GATHERED_MISSES -> answersWithoutOperations(grid, kv, kv::delete);
+            case GATHERED_WRITES -> writesWithoutOperations(grid, kv);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
             case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
             case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
@@ -203,7 +204,7 @@ class SpeedUpsOffTest {
     }
 
     private static boolean stacksStores(EmbeddedGrid grid, IMap<String, String> kv) {
-        IntStream.range(0, 20).forEach(number -> kv.set("stacked-" + number, "v"));
+        IntStream.range(0, 20).forEach(number -> setInSteps(kv, "stacked-" + number));
         return grid.meters().get("throughline.stores.stacked").summaries().stream()
                 .anyMatch(stacks -> stacks.count() > 0);
     }
@@ -300,6 +301,18 @@ class SpeedUpsOffTest {
         return Partitions.operationsRun(grid.member(0), key) - before < CALLS;
     }
 
+    private static boolean writesWithoutOperations(EmbeddedGrid grid, IMap<String, String> kv) {
+        String key = grid.keyOn(grid.member(0), SHARD);
+        long before = Partitions.operationsRun(grid.member(0), key);
+        IntStream.range(0, 20).forEach(number -> kv.set(key, "v"));
+        return Partitions.operationsRun(grid.member(0), key) - before < 20;
+    }
+
+    /** A set with a max-idle time is not gathered. */
+    private static void setInSteps(IMap<String, String> kv, String key) {
+        kv.set(key, "v", 1, TimeUnit.MINUTES, 1, TimeUnit.MINUTES);
+    }
+
     private static boolean sharesCommits(EmbeddedGrid grid, IMap<String, String> kv) {
         List<String> keys = keysOfOnePartition(grid, 30);
         kv.putAll(keys.stream().collect(Collectors.toMap(key -> key, key -> "together")));
@@ -318,7 +331,7 @@ class SpeedUpsOffTest {
         Counter acks = (Counter) PrivateFields.get(InboundResponseHandler.class, "responsesBackup", second);
         long before = acks.get();
         String key = grid.keyOn(grid.member(0), SHARD);
-        IntStream.range(0, 50).forEach(number -> kv.set(key, "v"));
+        IntStream.range(0, 50).forEach(number -> setInSteps(kv, key));
         return acks.get() == before;
     }
 

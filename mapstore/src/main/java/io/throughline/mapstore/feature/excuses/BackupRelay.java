@@ -48,8 +48,14 @@ final class BackupRelay extends OutboundOperationHandler {
     private static final VarHandle ORIGINAL_CALLER = field("originalCaller", Address.class);
     private static final VarHandle CLIENT_CALL = field("clientCorrelationId", long.class);
 
+    /** Whoever waits for an acknowledgement. */
+    sealed interface Caller {}
+
     /** The member that made a call, and counts its acknowledgements. */
-    record Caller(Address member, long call) {}
+    private record Call(Address member, long id) implements Caller {}
+
+    /** The writes whose backups went in one message. */
+    private record Batch(Runnable ended) implements Caller {}
 
     private final NodeEngineImpl engine;
     private final RowBackups rows;
@@ -93,17 +99,26 @@ final class BackupRelay extends OutboundOperationHandler {
         }
         long id = ids.incrementAndGet();
         byte[] bytes = engine.getNode().getSerializationService().toBytes(acknowledgedHere(backup, id));
-        Caller caller = new Caller((Address) ORIGINAL_CALLER.get(backup), backup.getCallId());
+        await(member, id, bytes.length, new Call((Address) ORIGINAL_CALLER.get(backup), backup.getCallId()));
+        int partition = backup.getPartitionId();
+        return connections()
+                .transmit(new Packet(bytes, partition).setPacketType(Packet.Type.OPERATION), target, partition);
+    }
+
+    long await(Member member, int bytes, Runnable ended) {
+        long id = ids.incrementAndGet();
+        await(member, id, bytes, new Batch(ended));
+        return id;
+    }
+
+    private void await(Member member, long id, int bytes, Caller caller) {
         BackupMember receiver = backups.get(member.getUuid());
         if (receiver == null) {
             receiver = backups.computeIfAbsent(member.getUuid(), first -> newBackup.apply(member));
         }
-        if (!receiver.awaits(id, bytes.length, caller)) {
+        if (!receiver.awaits(id, bytes, caller)) {
             acknowledge(caller);
         }
-        int partition = backup.getPartitionId();
-        return connections()
-                .transmit(new Packet(bytes, partition).setPacketType(Packet.Type.OPERATION), target, partition);
     }
 
     private boolean isAwaitedRowBackup(Backup backup) {
@@ -163,8 +178,8 @@ final class BackupRelay extends OutboundOperationHandler {
         if (caller == null) {
             return false;
         }
-        if (isLocal(caller)) {
-            Bits.writeLong(bytes, Response.OFFSET_CALL_ID, caller.call(), bigEndian);
+        if (caller instanceof Call call && isLocal(call)) {
+            Bits.writeLong(bytes, Response.OFFSET_CALL_ID, call.id(), bigEndian);
             return true;
         }
         acknowledge(caller);
@@ -173,17 +188,19 @@ final class BackupRelay extends OutboundOperationHandler {
 
     /** Does what {@code Backup.afterRun} would have done on the other member. It may complete an application's call. */
     void acknowledge(Caller caller) {
-        if (isLocal(caller)) {
-            engine.getOperationService().getBackupHandler().notifyBackupComplete(caller.call());
-        } else {
+        if (caller instanceof Batch batch) {
+            batch.ended().run();
+        } else if (caller instanceof Call call && isLocal(call)) {
+            engine.getOperationService().getBackupHandler().notifyBackupComplete(call.id());
+        } else if (caller instanceof Call call) {
             engine.getOperationService()
                     .getOutboundResponseHandler()
-                    .sendBackupAck(connections(), caller.member(), caller.call(), false);
+                    .sendBackupAck(connections(), call.member(), call.id(), false);
         }
     }
 
-    private boolean isLocal(Caller caller) {
-        return caller.member().equals(engine.getThisAddress());
+    private boolean isLocal(Call call) {
+        return call.member().equals(engine.getThisAddress());
     }
 
     private ServerConnectionManager connections() {

@@ -76,7 +76,7 @@ public final class ExcusedBackups implements Feature {
         if (hooks != null) {
             core.patches().installBeforeJoin(Patch.EXCUSED_BACKUPS, others -> {
                 BackupRelay created = new BackupRelay(engine, this::newBackup);
-                hooks.install(engine, created, created::passes);
+                hooks.install(engine, created, created::passes, created::await);
                 relay = created;
             });
         }

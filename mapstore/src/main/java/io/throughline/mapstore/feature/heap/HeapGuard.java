@@ -150,7 +150,8 @@ public final class HeapGuard implements Feature, MapFeature {
         hooks.queries().checkAnswers(new QueryAnswers(engine, maps, limits, overloads)::check);
         Consumer<Throwable> withoutGate = whenBroken
                 .andThen(failure -> patches.failed(Patch.GATHERED_HITS, failure))
-                .andThen(failure -> patches.failed(Patch.GATHERED_MISSES, failure));
+                .andThen(failure -> patches.failed(Patch.GATHERED_MISSES, failure))
+                .andThen(failure -> patches.failed(Patch.GATHERED_WRITES, failure));
         hooks.messages().add(ClientMessages.Stage.HEAP_GATE, gates.atLogin(hooks.messages(), withoutGate));
         admission.putInto(hooks.maps());
         hooks.maps().replaceStatistics(statistics);

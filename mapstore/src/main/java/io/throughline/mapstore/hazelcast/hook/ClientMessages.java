@@ -49,7 +49,7 @@ public final class ClientMessages {
         WHOLE_MAP_CALLS
     }
 
-    /** One link of the chain. It must be thread-safe, and must not block. If it replaces the task of a get or getAll, it is asked twice. */
+    /** One link of the chain. It must be thread-safe, and must not block. If it replaces the task of a get, getAll, set or put, it is asked twice. */
     @FunctionalInterface
     public interface Link {
         /** @param next the rest of the chain, which a link that answers by itself need not call */

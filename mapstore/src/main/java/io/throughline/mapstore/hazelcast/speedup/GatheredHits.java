@@ -3,9 +3,13 @@ package io.throughline.mapstore.hazelcast.speedup;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapGetAllCodec;
 import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
+import com.hazelcast.client.impl.protocol.codec.MapPutCodec;
+import com.hazelcast.client.impl.protocol.codec.MapSetCodec;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapGetAllMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapGetMessageTask;
+import com.hazelcast.client.impl.protocol.task.map.MapPutMessageTask;
+import com.hazelcast.client.impl.protocol.task.map.MapSetMessageTask;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
@@ -16,15 +20,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the gets and getAlls that arrive in a row on one connection, and gives each partition thread one task for them. That task
- * answers the hits itself ({@link HitAnswers}), begins the simple misses ({@link GatheredMisses}), and runs Hazelcast's task for the rest.
+ * Gathers the gets, getAlls, sets and puts that arrive in a row on one connection, and gives each partition thread one task for them. That
+ * task answers the hits itself ({@link HitAnswers}), begins the simple misses ({@link GatheredMisses}) and writes ({@link GatheredWrites}),
+ * and runs Hazelcast's task for the rest.
  *
  * <p><b>Invariant.</b> Each partition thread handles a connection's messages in the order of their arrival, as it does in Hazelcast.
  *
- * <p><b>Why it holds.</b> The gathered reads are queued before any other message is passed on. A read that is no hit begins in its place
+ * <p><b>Why it holds.</b> The gathered calls are queued before any other message is passed on. A call that is no hit begins in its place
  * within the task. If it were queued again, a later write could overtake it.
  *
  * <p>Only the thread that reads the connection uses it.
@@ -34,84 +40,106 @@ public final class GatheredHits implements ClientMessages.Intake {
     /** Urgent operations, such as those of a migration, wait for the task that is running. */
     private static final int MOST_IN_TASK = 128;
 
-    private record Read(ClientMessage request, PartitionSpecificRunnable hazelcasts) {}
+    private static final Map<Integer, Class<?>> TASKS = Map.of(
+            MapGetCodec.REQUEST_MESSAGE_TYPE, MapGetMessageTask.class,
+            MapGetAllCodec.REQUEST_MESSAGE_TYPE, MapGetAllMessageTask.class,
+            MapSetCodec.REQUEST_MESSAGE_TYPE, MapSetMessageTask.class,
+            MapPutCodec.REQUEST_MESSAGE_TYPE, MapPutMessageTask.class);
+
+    private record Call(ClientMessage request, PartitionSpecificRunnable hazelcasts) {}
 
     private final ClientMessages messages;
     private final Consumer<ClientMessage> clientEngine;
     private final GatheredMisses.Caller caller;
+    private final @Nullable GatheredWrites writes;
     private final OperationExecutor threads;
     private final int partitions;
-    private final Map<Integer, List<Read>> byThread = new HashMap<>();
+    private final Map<Integer, List<Call>> byThread = new HashMap<>();
 
     private GatheredHits(
             NodeEngineImpl engine,
             ClientMessages messages,
             Consumer<ClientMessage> clientEngine,
-            GatheredMisses.Caller caller) {
+            GatheredMisses.Caller caller,
+            @Nullable GatheredWrites writes) {
         this.messages = messages;
         this.clientEngine = clientEngine;
         this.caller = caller;
+        this.writes = writes;
         this.threads = engine.getOperationService().getOperationExecutor();
         this.partitions = engine.getPartitionService().getPartitionCount();
     }
 
-    public static void putInto(ClientMessages messages, NodeEngineImpl engine, GatheredMisses misses) {
+    /** @param writes gives null to leave every write to Hazelcast's task. It is asked for each new connection. */
+    public static void putInto(
+            ClientMessages messages,
+            NodeEngineImpl engine,
+            GatheredMisses misses,
+            Supplier<@Nullable GatheredWrites> writes) {
         PartitionRunners.link();
-        messages.takeInWith(clientEngine -> new GatheredHits(engine, messages, clientEngine, misses.newCaller()));
+        messages.takeInWith(
+                clientEngine -> new GatheredHits(engine, messages, clientEngine, misses.newCaller(), writes.get()));
     }
 
     @Override
     public void accept(ClientMessage message) {
-        Read read = asRead(message);
-        if (read == null) {
+        Call call = asCall(message);
+        if (call == null) {
             flush();
             caller.beforeOther(message);
             clientEngine.accept(message);
             return;
         }
-        List<Read> reads = byThread.computeIfAbsent(
+        List<Call> calls = byThread.computeIfAbsent(
                 threads.getPartitionThreadId(message.getPartitionId()), thread -> new ArrayList<>());
-        caller.readArrived(message.getPartitionId());
-        reads.add(read);
-        if (reads.size() == MOST_IN_TASK) {
+        if (!ClientWrite.isOne(message)) {
+            caller.readArrived(message.getPartitionId());
+        }
+        calls.add(call);
+        if (calls.size() == MOST_IN_TASK) {
             flush();
         }
     }
 
-    /** Returns null for any other message, and for a read that a link of {@link ClientMessages} wants to answer. */
-    private @Nullable Read asRead(ClientMessage message) {
-        int type = message.getMessageType();
-        if ((type != MapGetCodec.REQUEST_MESSAGE_TYPE && type != MapGetAllCodec.REQUEST_MESSAGE_TYPE)
+    /** Returns null for any other message, and for a call that a link of {@link ClientMessages} wants to answer. */
+    private @Nullable Call asCall(ClientMessage message) {
+        Class<?> hazelcasts = TASKS.get(message.getMessageType());
+        if (hazelcasts == null
+                || (writes == null && ClientWrite.isOne(message))
                 || message.getPartitionId() < 0
                 || message.getPartitionId() >= partitions) {
             return null;
         }
         MessageTask task = messages.taskFor(message);
-        return task.getClass() == MapGetMessageTask.class || task.getClass() == MapGetAllMessageTask.class
-                ? new Read(message, (PartitionSpecificRunnable) task)
-                : null;
+        return task.getClass() == hazelcasts ? new Call(message, (PartitionSpecificRunnable) task) : null;
     }
 
     @Override
     public void flush() {
-        byThread.forEach((thread, reads) -> threads.execute(new Reads(reads, caller)));
+        byThread.forEach((thread, calls) -> threads.execute(new Calls(calls, caller, writes)));
         byThread.clear();
     }
 
     /** Hazelcast's heartbeats and diagnostics see an operation inside a task only if that is a {@link MessageTask}. */
-    private record Reads(List<Read> reads, GatheredMisses.Caller caller)
-            implements PartitionSpecificRunnable, MessageTask {
+    private record Calls(
+            List<Call> calls,
+            GatheredMisses.Caller caller,
+            @Nullable GatheredWrites writes) implements PartitionSpecificRunnable, MessageTask {
 
         @Override
         public int getPartitionId() {
-            return reads.get(0).request().getPartitionId();
+            return calls.get(0).request().getPartitionId();
         }
 
         @Override
         public void run() {
             GatheredMisses.Round round = caller.newRound();
-            for (Read read : reads) {
-                round.serve(read.request(), read.hazelcasts());
+            for (Call call : calls) {
+                if (writes != null && ClientWrite.isOne(call.request())) {
+                    writes.serve(call.request(), call.hazelcasts(), caller::before);
+                } else {
+                    round.serve(call.request(), call.hazelcasts());
+                }
             }
             round.submit();
         }
@@ -123,7 +151,7 @@ public final class GatheredHits implements ClientMessages.Intake {
 
         @Override
         public String toString() {
-            return reads.size() + " gathered reads";
+            return calls.size() + " gathered calls";
         }
     }
 }

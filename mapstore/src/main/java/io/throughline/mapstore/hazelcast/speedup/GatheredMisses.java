@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Invariants.</b> An open read becomes Hazelcast's task, and so enters its partition's queue:
  *
  * <ol>
- *   <li>before its connection's next call that may write in that partition, so that it does not see that write;
+ *   <li>before its connection's next call that may write one of its keys, so that it does not see that write;
  *   <li>before any client's next get or getAll of the same key, so that the reads keep their order, and a crowd of them waits for one load;
  *   <li>if its load takes longer than {@link #PATIENCE_NANOS}, so that Hazelcast's task keeps the timeout.
  * </ol>
@@ -138,6 +138,15 @@ public final class GatheredMisses {
         private void beforeWrite(int partition) {
             if (unsettled.get(partition) > 0) {
                 queueSoon(partition, read -> read.caller == this);
+            }
+        }
+
+        /** For the partition's thread, before it begins a gathered write. */
+        void before(ClientWrite write) {
+            if (unsettled.get(write.partition()) > 0) {
+                queueNow(
+                        write.partition(),
+                        read -> read.caller == this && read.keys().contains(write.key()));
             }
         }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads the misses that one task of a partition thread has for one map and shard, without an operation.
  *
- * <p><b>Invariant.</b> A row is used only if its partition's queue was empty before the load, and its {@linkplain GridRecordStore#changeStamp
+ * <p><b>Invariant.</b> A row is used only if its partition's queue was {@linkplain GridRecordStore#isQuietFor quiet} before the load, and its {@linkplain GridRecordStore#changeStamp
  * stamp} is the same afterwards. Every write and eviction changes the stamp, so the result is the same as if the load had waited in it.
  *
  * <p>Only the partition thread uses it, except for counting the loads that have ended.
@@ -75,7 +75,6 @@ final class UnqueuedLoads {
     List<PendingLoad> begin(Misses misses, GridRecordStore records) {
         StoreArguments arguments = StoreArguments.of(records.getMapContainer());
         if (records.getClass() != GridRecordStore.class
-                || !records.getOffloadedOperations().isEmpty()
                 || arguments.store().isWatched()
                 || arguments.store().readsBack()
                 || records.getInMemoryFormat() != InMemoryFormat.BINARY) {
@@ -83,7 +82,7 @@ final class UnqueuedLoads {
         }
         List<PendingLoad> loads = new ArrayList<>(misses.keys().size());
         for (Data key : misses.keys()) {
-            boolean ordinary = !records.isLocked(key) && InputCheck.accepts(key, records);
+            boolean ordinary = records.isQuietFor(key) && !records.isLocked(key) && InputCheck.accepts(key, records);
             PendingLoad load = ordinary ? storeOf(records).loadOf(arguments.key(key), misses.partition()) : null;
             if (load == null) {
                 return List.of();

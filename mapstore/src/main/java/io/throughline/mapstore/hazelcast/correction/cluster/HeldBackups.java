@@ -45,6 +45,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeldBackups implements MigrationAwareService {
 
+    /** A backup that has arrived. */
+    @FunctionalInterface
+    public interface Arrival {
+
+        /**
+         * Returns false if it has to wait, which it may not if it is overdue. If it throws, it is dropped.
+         *
+         * @param overdue whether the backup timeout has passed
+         */
+        boolean settle(boolean overdue) throws Exception;
+    }
+
     public static final String SERVICE_NAME = "throughline:held-backups";
 
     private static final Logger log = LoggerFactory.getLogger(HeldBackups.class);
@@ -78,11 +90,18 @@ public final class HeldBackups implements MigrationAwareService {
         return packet -> {
             if (isBackup(packet, bigEndian)) {
                 Replica replica = replicas[packet.getPartitionId()];
-                executor().execute(new PartitionTask(replica.id, () -> replica.receive(packet)));
+                executor()
+                        .execute(new PartitionTask(
+                                replica.id, () -> replica.receive(overdue -> replica.settle(packet, overdue))));
             } else {
                 others.accept(packet);
             }
         };
+    }
+
+    /** Settles a backup after those that have arrived before it. For the partition's thread. */
+    public void inTurn(int partition, Arrival backup) {
+        replicas[partition].receive(backup);
     }
 
     private boolean isBackup(Packet packet, boolean bigEndian) {
@@ -125,7 +144,7 @@ public final class HeldBackups implements MigrationAwareService {
         return null;
     }
 
-    private record Held(Packet packet, long deadline) {}
+    private record Held(Arrival backup, long deadline) {}
 
     /** This member's part in one partition. For that partition's thread. */
     private final class Replica {
@@ -142,19 +161,19 @@ public final class HeldBackups implements MigrationAwareService {
             return node.partitionService.getPartition(id, false);
         }
 
-        void receive(Packet packet) {
+        void receive(Arrival backup) {
             if (held.isEmpty()) {
-                if (settle(packet, false)) {
+                if (ends(backup, false)) {
                     return;
                 }
                 retryLater();
             }
-            held.add(new Held(packet, System.nanoTime() + timeoutNanos));
+            held.add(new Held(backup, System.nanoTime() + timeoutNanos));
         }
 
         private void retry() {
             for (Held first = held.peek(); first != null; first = held.peek()) {
-                if (!settle(first.packet, System.nanoTime() - first.deadline > 0)) {
+                if (!ends(first.backup, System.nanoTime() - first.deadline > 0)) {
                     retryLater();
                     return;
                 }
@@ -171,23 +190,27 @@ public final class HeldBackups implements MigrationAwareService {
                             TimeUnit.MILLISECONDS);
         }
 
-        /** False if it has to wait. */
-        private boolean settle(Packet packet, boolean overdue) {
+        private boolean ends(Arrival backup, boolean overdue) {
             try {
-                InternalPartition partition = partition();
-                // The flag before the table: it is cleared after the table has changed.
-                boolean migrating = partition.isMigrating();
-                int index = partition.getReplicaIndex(PartitionReplica.from(node.getLocalMember()));
-                if ((!migrating && index == indexOf(packet)) || overdue || !isFromMember(packet)) {
-                    run(packet);
-                    return true;
-                }
-                // Without an owner there is no table yet, or a promotion is due.
-                return !migrating && partition.getOwnerReplicaOrNull() != null && settleAs(index, packet);
+                return backup.settle(overdue);
             } catch (Exception | LinkageError e) {
                 log.warn("a backup of partition {} is dropped, and its write waits for the backup timeout", id, e);
                 return true;
             }
+        }
+
+        /** False if it has to wait. */
+        boolean settle(Packet packet, boolean overdue) throws Exception {
+            InternalPartition partition = partition();
+            // The flag before the table: it is cleared after the table has changed.
+            boolean migrating = partition.isMigrating();
+            int index = partition.getReplicaIndex(PartitionReplica.from(node.getLocalMember()));
+            if ((!migrating && index == indexOf(packet)) || overdue || !isFromMember(packet)) {
+                run(packet);
+                return true;
+            }
+            // Without an owner there is no table yet, or a promotion is due.
+            return !migrating && partition.getOwnerReplicaOrNull() != null && settleAs(index, packet);
         }
 
         /** @param index this member's among the replicas, which is not the one that the sender knew; -1 for none */

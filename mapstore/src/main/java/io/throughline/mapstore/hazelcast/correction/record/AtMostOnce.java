@@ -113,6 +113,11 @@ public final class AtMostOnce implements RoutedStep.Route, OperationResponseHand
         return once;
     }
 
+    /** Guards the answer of a write that has been stored without Hazelcast's steps. */
+    public static void noteStored(State state) {
+        of(state).stored = true;
+    }
+
     /** Returns a route that watches the steps of another one. It must be called as early as {@link #of}. */
     static RoutedStep.Route around(RoutedStep.Route route, State state) {
         AtMostOnce once = of(state);

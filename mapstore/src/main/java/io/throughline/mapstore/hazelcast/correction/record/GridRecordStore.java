@@ -9,6 +9,7 @@ import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapStoreWrapper;
+import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
@@ -147,6 +148,26 @@ public class GridRecordStore extends DefaultRecordStore {
 
     public void advanceChangeStamp() {
         queue().advanceChangeStamp();
+    }
+
+    /** Tells whether nothing in the queue can read or write a key, and nothing waits there for its turn. */
+    public boolean isQuietFor(Data key) {
+        return queue().isQuietFor(key);
+    }
+
+    /** Tells whether a write may run beside those in the queue, without Hazelcast's runner. */
+    public boolean takesGathered(Data key) {
+        return queue().takesGathered(key);
+    }
+
+    /** Queues such a write, whose turn begins at once. It throws where Hazelcast's own arrival would. */
+    public void addGathered(KeyBasedMapOperation write, long now) {
+        queue().addGathered(write, now);
+    }
+
+    /** Returns whether the caller must start a runner for the operations that have waited. */
+    public boolean removeGathered(MapOperation write) {
+        return queue().removeGathered(write);
     }
 
     /** A call from an entry processor runs without entering the queue, even if the processor belongs to another map. */
@@ -746,12 +767,12 @@ public class GridRecordStore extends DefaultRecordStore {
      * Evicts a key without an operation if there is nothing to drop, and otherwise returns false. The member must own the partition and
      * be able to serve it.
      *
-     * <p>The queue must be empty, because a load or a store may have met the row before its change.
+     * <p>The queue must be quiet, because a load or a store may have met the row before its change.
      * A load outside the queue sees the new stamp. The backups are not told: a copy that only they have ends within the map's time to live,
      * as the writer's overlay does. That does not hold for an entry with a longer one, so its partition's evictions all take an operation.
      */
     public boolean evictIfAbsent(Data key) {
-        if (!queue().isEmpty() || storage.containsKey(key) || latestOwnEnd > getNow() + ttlOfMap()) {
+        if (!isQuietFor(key) || storage.containsKey(key) || latestOwnEnd > getNow() + ttlOfMap()) {
             return false;
         }
         advanceChangeStamp();

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.spi.exception.PartitionMigratingException;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
@@ -16,11 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class OperationQueue extends AbstractSet<MapOperation> {
 
+    /** Each gathered write is compared with all the others. */
+    private static final int MOST_GATHERED = 32;
+
     private final Set<MapOperation> operations;
     private final TransactionLocks locks;
     private final AtomicInteger gains;
     private final RunningWrites writes;
     private int knownGains;
+
+    /** How many operations at the head of the queue are gathered writes, which do not wait for each other. */
+    private int gathered;
+
     private int changes;
     private long turnBegan;
 
@@ -94,6 +103,37 @@ final class OperationQueue extends AbstractSet<MapOperation> {
 
     void advanceChangeStamp() {
         changes++;
+    }
+
+    /** Tells whether the queue holds nothing but gathered writes of other keys. */
+    boolean isQuietFor(Data key) {
+        if (operations.size() > gathered) {
+            return false;
+        }
+        for (MapOperation write : operations) {
+            if (((KeyBasedMapOperation) write).getKey().equals(key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Gathered writes end in any order, so either all of them must be {@link #outdated} or none. */
+    boolean takesGathered(Data key) {
+        noteGain();
+        return outdated == 0 && gathered < MOST_GATHERED && isQuietFor(key);
+    }
+
+    void addGathered(KeyBasedMapOperation write, long now) {
+        add(write);
+        gathered++;
+        turnBegins(now);
+    }
+
+    /** Returns whether the turn of a waiting operation has come. */
+    boolean removeGathered(MapOperation write) {
+        remove(write);
+        return --gathered == 0 && !isEmpty();
     }
 
     private void noteGain() {

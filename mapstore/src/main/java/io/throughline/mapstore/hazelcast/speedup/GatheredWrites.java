@@ -1,0 +1,195 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import com.hazelcast.client.impl.ClientEndpoint;
+import com.hazelcast.client.impl.ClientEngine;
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.map.impl.operation.BasePutOperation;
+import com.hazelcast.map.impl.operation.steps.UtilSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.PartitionSpecificRunnable;
+import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
+import com.hazelcast.spi.impl.operationservice.OperationAccessor;
+import io.throughline.mapstore.batch.BatchEnd;
+import io.throughline.mapstore.batch.PendingWrite;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
+import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.row.Expiry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the sets and puts of clients share more than their commit. A partition thread hands each to the write lane, without an invocation
+ * and without a thread that waits. After the commit, one task finishes them all, and sends {@link BatchedBackups}.
+ *
+ * <p><b>Invariants.</b> (1) A write begins here only if its partition's queue holds nothing but such writes of other keys. Every
+ * operation that comes later waits behind them, and so does a migration. (2) The order stays: commit, memory, backups, answer. (3) A write
+ * that is stored never runs again. Any other write that cannot go on here becomes Hazelcast's own task.
+ *
+ * <p>Thread-safe.
+ */
+public final class GatheredWrites {
+
+    /** A map's store that can write without waiting. */
+    public interface Store extends EarlyLoads.Store {
+
+        /**
+         * Queues a write, or throws what {@code MapStore.store} would.
+         *
+         * @param ended is told when the write has an outcome
+         */
+        PendingWrite beginStore(Object key, Object value, Expiry expiry, int partition, Runnable ended);
+
+        /** Waits for the write, and returns the row if it is read back. It throws what {@code MapStore.store} would. */
+        @Nullable
+        Object endStore(PendingWrite write, Object key);
+    }
+
+    private static final Logger log = LoggerFactory.getLogger(GatheredWrites.class);
+
+    /** Checking a larger value would take the partition thread for long, and its write gains little here. */
+    private static final int LARGEST_VALUE = 64 << 10;
+
+    private final NodeEngineImpl engine;
+    private final MemoryHits memory;
+    private final BatchedBackups backups;
+    private final OperationExecutor threads;
+    private final List<OfThread> ofThreads;
+
+    public GatheredWrites(NodeEngineImpl engine, MemoryHits memory, BatchedBackups backups) {
+        this.engine = engine;
+        this.memory = memory;
+        this.backups = backups;
+        this.threads = engine.getOperationService().getOperationExecutor();
+        this.ofThreads = IntStream.range(0, threads.getPartitionThreadCount())
+                .mapToObj(thread -> new OfThread())
+                .toList();
+    }
+
+    /** To be called some times a second. No thread waits for these writes, so this ends those whose time is up. */
+    public void checkProgress() {
+        backups.checkProgress();
+        ofThreads.forEach(
+                thread -> thread.open.stream().filter(OpenWrite::isDue).forEach(thread::due));
+    }
+
+    /**
+     * Begins a write, here or as Hazelcast's task. For the partition's thread.
+     *
+     * @param before is told of the write first, unless the request is malformed
+     */
+    void serve(ClientMessage request, PartitionSpecificRunnable hazelcasts, Consumer<ClientWrite> before) {
+        ClientWrite call = null;
+        State state = null;
+        try {
+            call = ClientWrite.decode(request);
+            before.accept(call);
+            state = admit(call);
+        } catch (Exception | Error failure) {
+            log.debug("a write runs as an operation after all, which tells its client what is wrong", failure);
+        }
+        if (call == null || state == null) {
+            PartitionRunners.runNow(hazelcasts);
+            return;
+        }
+        OfThread thread = ofThreads.get(threads.getPartitionThreadId(call.partition()));
+        OpenWrite write = new OpenWrite(call, hazelcasts, state, thread::due);
+        run(write, () -> {
+            if (write.begin()) {
+                thread.open.add(write);
+            } else {
+                write.leave();
+            }
+        });
+    }
+
+    /** Returns the state of the write's operation, or null if that must take Hazelcast's steps. It changes nothing. */
+    private @Nullable State admit(ClientWrite call) throws Exception {
+        ClientEngine clients = engine.getNode().getClientEngine();
+        ClientEndpoint client = clients.getEndpointManager()
+                .getEndpoint((ServerConnection) call.request().getConnection());
+        GridRecordStore records = memory.readable(call.map(), call.partition());
+        if (client == null
+                || !client.isAuthenticated()
+                || clients.getSecurityContext() != null
+                || records == null
+                || call.value().totalSize() > LARGEST_VALUE
+                || !records.takesGathered(call.key())
+                || !backups.covers(records.getMapContainer(), call.partition())
+                || (!call.returnsOldValue() && records.setsLoad())
+                || !InputCheck.accepts(call.key(), records)) {
+            return null;
+        }
+        BasePutOperation operation = call.newOperation(records.getMapContainer().getMapServiceContext());
+        operation.setCallerUuid(client.getUuid());
+        OperationAccessor.setCallerAddress(operation, engine.getThisAddress());
+        operation.beforeRun();
+        State state = operation.createState();
+        UtilSteps.getPartitionOperationRunner(state).ensureNodeAndClusterHealth(operation);
+        return operation.shouldWait()
+                        || records.holdsBack(state)
+                        || !InputCheck.hasOwnTypes(call.key(), call.value(), state)
+                ? null
+                : state;
+    }
+
+    /** Whatever one write throws, the others of its task must go on. */
+    private static void run(OpenWrite write, Runnable action) {
+        try {
+            PartitionRunners.runNow(new PartitionTask(write.partition(), action));
+        } catch (RuntimeException | Error fault) {
+            log.error("a write in partition {} has ended in an unforeseen way", write.partition(), fault);
+        }
+    }
+
+    /** The writes of one partition thread. */
+    private final class OfThread {
+
+        private final Set<OpenWrite> open = ConcurrentHashMap.newKeySet();
+        private final Queue<OpenWrite> due = new ConcurrentLinkedQueue<>();
+        private final AtomicBoolean scheduled = new AtomicBoolean();
+
+        void due(OpenWrite write) {
+            due.add(write);
+            if (!scheduled.getAndSet(true)) {
+                BatchEnd.then(() -> threads.execute(new PartitionTask(write.partition(), this::resumeAll)));
+            }
+        }
+
+        private void resumeAll() {
+            scheduled.set(false);
+            List<OpenWrite> ended = new ArrayList<>();
+            BatchedBackups.Round round = backups.newRound();
+            // The count keeps a lane that goes on ending writes from holding back the backups of the first ones.
+            for (int left = due.size(); left > 0; left--) {
+                OpenWrite write = due.remove();
+                run(write, () -> {
+                    if (write.isDue() && !write.resume(round)) {
+                        ended.add(write);
+                    }
+                });
+            }
+            try {
+                round.send(); // The operations that have waited send their backups behind these.
+            } finally {
+                for (OpenWrite write : ended) {
+                    open.remove(write);
+                    run(write, write::leave);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import static io.throughline.localpostgres.patience.Patience.resultOf;
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedShards.class)
+@Tag("slow")
+class GatheredWritesInTroubleTest {
+
+    private static final int CALLS = 40;
+
+    @Test
+    void a_backup_that_does_not_announce_batches_gets_single_ones(GridDatabase database) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 2)) {
+            HazelcastInstance without = grid.join("speed-ups: {gathered-writes: false}\n");
+            grid.kv().get("assigns the partitions");
+            grid.awaitSafe();
+            String key = grid.keyOn(grid.member(0), SHARD);
+            HazelcastInstance client = grid.newClient();
+            try {
+                long before = Partitions.operationsRun(without, key);
+
+                IntStream.range(0, CALLS).forEach(call -> client.getMap("kv").set(key, "value"));
+
+                assertThat(Partitions.operationsRun(without, key) - before).isGreaterThanOrEqualTo(CALLS);
+            } finally {
+                client.shutdown();
+            }
+        }
+    }
+
+    @Test
+    void a_write_ends_with_its_timeout_although_no_thread_waits_for_it(GridDatabase database) throws Exception {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(
+                database, 1, yaml -> yaml + "write: {timeout: 3s}\nconnections: {socket-timeout: 2s}\n")) {
+            HazelcastInstance client = grid.newClient();
+            IMap<String, String> kv = client.getMap("kv");
+            String key = Partitions.newKey(client);
+            kv.set(key, "first");
+            try (HeldRow held = HeldRow.of(database, SHARD, key)) {
+                Future<?> set = kv.setAsync(key, "second").toCompletableFuture();
+
+                assertThatThrownBy(() -> resultOf(set)).hasMessageContainingAll("[UNKNOWN ", "write.timeout");
+                held.letGo();
+            } finally {
+                client.shutdown();
+            }
+        }
+    }
+}
