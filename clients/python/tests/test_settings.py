@@ -46,7 +46,7 @@ def test_what_is_not_there_has_the_defaults_of_the_members(tmp_path: Path):
     assert settings.maps == {"kv": MapSettings("kv", ValueFormat.TEXT, "kv", 1 << 20)}
     assert (settings.connect_timeout, settings.socket_timeout, settings.start_timeout) == (2, 5, 30)
     assert (settings.cache_timeout, settings.direct_timeout, settings.overlay) == (0.25, 15, 5)
-    assert (settings.connections, settings.queue_limit, settings.max_clock_skew) == (4, 1000, 60)
+    assert (settings.connections, settings.queue_limit, settings.max_clock_skew) == (4, 5000, 60)
     assert settings.refuse_degraded
     assert "secret" not in repr(settings)
     for key in ("refresh-ahead: 0.8", "initial-load: all", "outside-writes: seen-at-once", "keep-for: 6h"):

@@ -89,7 +89,7 @@ class GridConfigReaderTest {
                         new ReadConfig(Duration.ofSeconds(15), 20_000, 256, 2),
                         new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
                         new FallbackConfig(
-                                Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 1_000),
+                                Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 5_000),
                         List.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
                         null,
                         ConsoleConfig.DEFAULT,
