@@ -89,9 +89,12 @@ def trigger(grid: GridUnderTest, body: str) -> Iterator[None]:
 
 
 def test_the_fallbacks_from_a_frozen_member_share_commits_and_none_is_refused(
-    resilient: throughline.ResilientGrid, grid: GridUnderTest, shards: Shards
+    open_resilient: Open, grid: GridUnderTest, shards: Shards
 ):
     """They are more than fallback.queue-limit, but each has been sent to the cache."""
+    resilient = open_resilient(
+        connections={"socket-timeout": "40s"}, fallback={"direct-timeout": "45s", "overlay": "1m", "queue-limit": 1000}
+    )
     kv = resilient._operations("kv")
     member = resilient.hazelcast.cluster_service.get_members()[0]
     owner = resilient.hazelcast.partition_service.get_partition_owner

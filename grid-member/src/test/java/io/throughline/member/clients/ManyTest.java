@@ -1,5 +1,6 @@
 package io.throughline.member.clients;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -15,10 +16,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many keys in one call, many clients on one key, many threads at once. */
 @ExtendWith(SharedGrid.Once.class)
@@ -86,8 +90,12 @@ class ManyTest {
     }
 
     /** Commits take longer than all else, as on a disk, so that it doesn't matter how fast the machine and its neighbours are. */
-    @Test
-    void sixty_four_callers_share_commits_with_a_mean_batch_above_four_and_threads() {
+    /** A set is gathered, and needs no thread. A set with a max-idle time takes Hazelcast's steps. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sixty_four_callers_share_commits_with_a_mean_batch_above_four_and_threads(boolean inSteps) {
+        Consumer<String> set =
+                inSteps ? fresh -> kv.set(fresh, "v", 5, SECONDS, 5, SECONDS) : fresh -> kv.set(fresh, "v");
         double stackedBefore = grid.everywhere("throughline_stores_stacked_sum");
         double rowsBefore = grid.everywhere("throughline_batch_rows_sum");
         double batchesBefore = grid.everywhere("throughline_batch_rows_count");
@@ -100,7 +108,7 @@ class ManyTest {
                     thread -> keys.stream()
                             .skip((long) thread * PUTS_OF_A_THREAD)
                             .limit(PUTS_OF_A_THREAD)
-                            .forEach(fresh -> kv.set(fresh, "v")));
+                            .forEach(set));
         } finally {
             configureFirstShard("RESET commit_delay", "RESET commit_siblings");
         }
@@ -110,9 +118,9 @@ class ManyTest {
         assertThat(stored / (grid.everywhere("throughline_batch_rows_count") - batchesBefore))
                 .as("rows in a batch")
                 .isGreaterThan(4);
-        assertThat(grid.everywhere("throughline_stores_stacked_sum") - stackedBefore)
-                .as("stores that waited on a thread with others")
-                .isGreaterThan(THREADS * PUTS_OF_A_THREAD / 2.0);
+        assertThat(grid.everywhere("throughline_stores_stacked_sum") - stackedBefore > stored / 2)
+                .as("most stores waited on a thread with others")
+                .isEqualTo(inSteps);
     }
 
     private void configureFirstShard(String... changes) {

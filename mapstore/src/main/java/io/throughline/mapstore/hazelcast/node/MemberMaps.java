@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast.node;
 
 import com.hazelcast.client.Client;
 import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.monitor.impl.LocalMapStatsImpl;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.map.impl.EventListenerFilter;
@@ -80,7 +81,10 @@ public final class MemberMaps {
 
     /** Returns this member's statistics of a map. Unlike {@code getMap}, it does not create the map on the whole cluster. */
     public LocalMapStats statistics(String map) {
-        return context().getLocalMapStatsProvider().createLocalMapStats(map);
+        // Hazelcast's sum would make a new cluster arrange its partitions, before the other members have joined.
+        return context().getNodeEngine().getPartitionService().isPartitionAssignmentDone()
+                ? context().getLocalMapStatsProvider().createLocalMapStats(map)
+                : new LocalMapStatsImpl();
     }
 
     /** Hazelcast's estimate for the entries and backup copies of all maps on this member. */
