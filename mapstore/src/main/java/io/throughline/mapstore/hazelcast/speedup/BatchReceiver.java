@@ -102,6 +102,16 @@ public final class BatchReceiver {
             boolean migrating = partition.isMigrating();
             int index = partition.getReplicaIndex(PartitionReplica.from(node.getLocalMember()));
             MapOperation backup = operationOf(entry);
+            if (index == 0
+                    && order.ownsCopyWith(
+                            entry.partition(),
+                            sender.getRemoteUuid(),
+                            backup.getServiceNamespace(),
+                            entry.versions()[0])) {
+                // A migration's messages are urgent, and have overtaken this one.
+                settled();
+                return true;
+            }
             RecordStore<?> records = existingRecords(backup);
             if (index == 0 || hasQueuedBackups(records)) {
                 // An owner's copy may leave only by an operation, and an earlier backup would bring an older one back.
@@ -114,12 +124,16 @@ public final class BatchReceiver {
             if (tableIsDue || index != entry.replicaIndex() || !apply(entry, backup)) {
                 dropAndRepair(entry, backup, index);
             }
+            settled();
+            return true;
+        }
+
+        private void settled() {
             if (unsettled.decrementAndGet() == 0) {
                 engine().getOperationService()
                         .getOutboundResponseHandler()
                         .sendBackupAck(sender.getConnectionManager(), sender.getRemoteAddress(), message.id(), false);
             }
-            return true;
         }
 
         private MapOperation operationOf(Entry entry) {

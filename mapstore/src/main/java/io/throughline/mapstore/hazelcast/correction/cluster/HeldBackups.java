@@ -104,6 +104,19 @@ public final class HeldBackups implements MigrationAwareService {
         replicas[partition].receive(backup);
     }
 
+    /**
+     * Tells whether this member has become the owner with a copy that the sender made after a write. For the partition's thread.
+     *
+     * @param version the write's first replica version
+     */
+    public boolean ownsCopyWith(int partition, UUID sender, ServiceNamespace namespace, long version) {
+        Replica replica = replicas[partition];
+        return replica.partition().isLocal()
+                && !replica.partition().isMigrating()
+                && sender.equals(replica.copiedFrom)
+                && replica.contains(namespace, 0, version);
+    }
+
     private boolean isBackup(Packet packet, boolean bigEndian) {
         byte[] bytes = packet.toByteArray();
         return packet.getPacketType() == Packet.Type.OPERATION
@@ -252,9 +265,13 @@ public final class HeldBackups implements MigrationAwareService {
         }
 
         private boolean contains(Backup backup, int slot, long version) {
+            Operation write =
+                    backup.getBackupOp().setNodeEngine(node.getNodeEngine()).setPartitionId(id);
+            return contains(node.partitionService.getReplicaManager().getServiceNamespace(write), slot, version);
+        }
+
+        private boolean contains(ServiceNamespace namespace, int slot, long version) {
             PartitionReplicaManager versions = node.partitionService.getReplicaManager();
-            ServiceNamespace namespace = versions.getServiceNamespace(
-                    backup.getBackupOp().setNodeEngine(node.getNodeEngine()).setPartitionId(id));
             return version > 0
                     && versions.getPartitionReplicaVersions(id, namespace)[slot] >= version
                     && !versions.isPartitionReplicaVersionDirty(id, namespace);
