@@ -2,7 +2,9 @@ package io.throughline.mapstore.feature.expiry;
 
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
@@ -44,12 +46,19 @@ final class RowEnds {
         Data keyData = data(key);
         Data valueData = oldValue == null ? null : data(oldValue);
         MapService service = engine.getService(MapService.SERVICE_NAME);
-        engine.getOperationService().execute(new PartitionTask(partition, () -> {
+        PartitionTask event = new PartitionTask(partition, () -> {
             if (service.getMapServiceContext().getExistingRecordStore(partition, map)
                     instanceof ExpiringRecordStore store) {
                 store.rowExpired(keyData, valueData);
             }
-        }));
+        });
+        // A gathered write ends its store between two operations, and changes memory within the same task.
+        if (HazelcastRuntime.isRunningOnPartitionThread()
+                && !StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            event.run();
+        } else {
+            engine.getOperationService().execute(event);
+        }
     }
 
     private Data data(Object object) {

@@ -4,6 +4,7 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,9 @@ import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
 import com.hazelcast.client.impl.protocol.codec.MapPutCodec;
 import com.hazelcast.client.impl.protocol.codec.MapSetCodec;
 import com.hazelcast.cluster.Address;
+import com.hazelcast.core.EntryAdapter;
+import com.hazelcast.core.EntryEvent;
+import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.internal.serialization.Data;
@@ -24,6 +28,7 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.hazelcast.Partitions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -172,6 +177,28 @@ class GatheredWritesTest {
                         store -> store.getExpirySystem()
                                 .getExpiryMetadata(data(entry))
                                 .getExpirationTime()));
+    }
+
+    @Test
+    void an_expired_row_is_announced_before_the_write_that_replaces_it() {
+        IMap<String, String> codes = client.getMap("codes");
+        List<EntryEventType> events = new CopyOnWriteArrayList<>();
+        codes.addEntryListener(
+                new EntryAdapter<String, String>() {
+                    @Override
+                    public void onEntryEvent(EntryEvent<String, String> event) {
+                        events.add(event.getEventType());
+                    }
+                },
+                key,
+                true);
+        codes.set(key, "old", 1, MILLISECONDS);
+        await().pollDelay(Duration.ofMillis(20)).until(() -> true);
+
+        codes.set(key, "new", 1, HOURS);
+
+        await().until(() -> events.size() == 3);
+        assertThat(events).containsExactly(EntryEventType.ADDED, EntryEventType.EXPIRED, EntryEventType.ADDED);
     }
 
     @Test
