@@ -59,6 +59,14 @@ public final class PendingLoad extends Pending {
         claim = operation;
     }
 
+    /** Stops counting its row against the heap, after {@link ShardLanes#submitBesideOthers}. */
+    public void endClaim() {
+        LoadClaim own = claim;
+        if (own != null) {
+            own.end();
+        }
+    }
+
     /** The size of the row's value in bytes, once a query has found it too large to return. Until then it is 0. */
     int knownSize() {
         return knownSize;

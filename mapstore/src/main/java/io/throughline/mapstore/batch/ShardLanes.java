@@ -213,6 +213,13 @@ public final class ShardLanes implements AutoCloseable {
         return loadLane().offerAll(together);
     }
 
+    /** As {@link #submitAtOnce}, for a load that has a claim of its own. Its caller must {@linkplain PendingLoad#endClaim end} that. */
+    public boolean submitBesideOthers(PendingLoad load) {
+        shardWriter.use();
+        load.belongsTo(budget.newClaim());
+        return loadLane().offerAll(List.of(load));
+    }
+
     /** Tells the load lanes that a call with many keys has queued its last load. */
     public void allLoadsCame() {
         loads.forEach(Lane::allCame);

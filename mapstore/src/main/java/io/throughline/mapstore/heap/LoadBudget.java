@@ -72,6 +72,11 @@ public final class LoadBudget {
         return watched == null ? null : watched.current(loaded);
     }
 
+    /** Returns a claim for a load that runs beside the other operations of its partition. Its caller must end it. */
+    public LoadClaim newClaim() {
+        return new LoadClaim(loaded, () -> null);
+    }
+
     /** @param now whether entries or unread answers leave no room for large rows */
     public void block(boolean now) {
         blocked = now;

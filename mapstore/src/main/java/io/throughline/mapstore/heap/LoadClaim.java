@@ -43,7 +43,7 @@ public final class LoadClaim {
     }
 
     /** @return why a load of the operation was refused, or null if none was */
-    synchronized @Nullable String end() {
+    public synchronized @Nullable String end() {
         ended = true;
         allowance.giveBack(bytes, refusal == null && bytes > HeapLimits.SMALL_BYTES);
         bytes = 0;

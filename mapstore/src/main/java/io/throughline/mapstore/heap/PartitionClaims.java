@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operation that a load belongs to. Hazelcast runs one operation at a time for each map and partition, so a load belongs to
- * the one that is running when the load is submitted. Thread-safe.
+ * the one that is running when the load is submitted. Gathered writes run beside each other, and have claims of their own. Thread-safe.
  */
 public final class PartitionClaims {
 

@@ -313,6 +313,16 @@ public final class GridMapStore
     }
 
     @Override
+    public @Nullable PendingLoad beginLoad(Object key, int partition, Runnable ended) {
+        PendingLoad load = loadOf(key, partition);
+        if (load == null) {
+            return null;
+        }
+        load.whenDone(ended);
+        return map().lanesOf(partition).submitBesideOthers(load) ? load : null;
+    }
+
+    @Override
     public PendingWrite beginStore(Object key, Object value, Expiry expiry, int partition, Runnable ended) {
         PendingWrite write = pending(Verb.PUT, key, new TimedWrite(value, expiry), partition, Fingerprint.ANY);
         write.whenDone(ended);

@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import io.throughline.mapstore.batch.BatchEnd;
+import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
@@ -45,6 +46,10 @@ public final class GatheredWrites {
 
     /** A map's store that can write without waiting. */
     public interface Store extends EarlyLoads.Store {
+
+        /** Queues a load whose caller must {@linkplain PendingLoad#endClaim end its claim}. Null if there is no room, or the key is refused. */
+        @Nullable
+        PendingLoad beginLoad(Object key, int partition, Runnable ended);
 
         /**
          * Queues a write, or throws what {@code MapStore.store} would.

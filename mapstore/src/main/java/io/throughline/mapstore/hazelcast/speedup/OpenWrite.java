@@ -20,7 +20,6 @@ import io.throughline.mapstore.hazelcast.correction.record.AtMostOnce;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -47,6 +46,7 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
     private final AtomicInteger lacking = new AtomicInteger(1);
 
     private volatile @Nullable Pending awaited;
+    private @Nullable PendingLoad oldRow;
     private @Nullable Object key;
     private @Nullable Object value;
     private @Nullable LocalMapStatsImpl statistics;
@@ -88,9 +88,9 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
                 beginStore();
                 return;
             }
-            List<PendingLoad> loads = store.beginLoads(List.of(key), partition(), false, wake);
-            turnedAway = loads.isEmpty();
-            awaited = turnedAway ? null : loads.get(0);
+            oldRow = store.beginLoad(key, partition(), wake);
+            turnedAway = oldRow == null;
+            awaited = oldRow;
         });
     }
 
@@ -202,6 +202,9 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
 
     /** Gives up its place. The last write to leave starts the operations that have waited, and one that was turned away begins again. */
     void leave() {
+        if (oldRow != null) {
+            oldRow.endClaim();
+        }
         if (queued && records().removeGathered(operation)) {
             // A runner takes whatever is at the head of the queue.
             StepRunner next = new StepRunner(operation);

@@ -22,6 +22,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
+import io.micrometer.core.instrument.Gauge;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -199,6 +200,28 @@ class GatheredWritesTest {
 
         await().until(() -> events.size() == 3);
         assertThat(events).containsExactly(EntryEventType.ADDED, EntryEventType.EXPIRED, EntryEventType.ADDED);
+    }
+
+    @Test
+    void a_loaded_old_value_counts_against_the_heap_until_its_own_put_ends() throws Exception {
+        String large = "x".repeat(100_000);
+        kv.set(key, large);
+        Partitions.expire(owner, key);
+        Gauge loads =
+                grid.meters().get("throughline.heap.held").tag("by", "loads").gauge();
+        Future<String> put;
+        try (HeldRow held = HeldRow.of(grid.database(), SHARD, key)) {
+            put = kv.putAsync(key, "small").toCompletableFuture();
+            awaitCommit();
+            kv.set(neighbour, "ends first");
+            Partitions.awaitOperations(owner, key, 1);
+
+            assertThat(loads.value()).isGreaterThanOrEqualTo(large.length());
+            held.letGo();
+        }
+
+        assertThat(resultOf(put)).isEqualTo(large);
+        await().until(() -> loads.value() == 0);
     }
 
     @Test
