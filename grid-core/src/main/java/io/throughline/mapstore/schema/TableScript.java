@@ -31,15 +31,19 @@ public record TableScript(String sql) {
         // V2__key_type.sql explains how a script leaves existing tables alone.
         boolean onlyNewTables = sql.contains("'R__rights.sql'");
         List<String> tables = new ArrayList<>();
-        TABLE.matcher(sql).results().forEach(statement -> {
-            String table = statement.group(1);
-            boolean addsColumn = COLUMN.matcher(statement.group(2))
-                    .results()
-                    .anyMatch(column -> !existing.contains(table + "." + column.group(1)));
-            if (!existing.contains(table) || (addsColumn && !onlyNewTables)) {
-                tables.add(table);
-            }
-        });
+        // A subscriber needs no statistics targets, and lacks the unlogged tables that some of them are for.
+        TABLE.matcher(sql)
+                .results()
+                .filter(statement -> !statement.group().contains("SET STATISTICS"))
+                .forEach(statement -> {
+                    String table = statement.group(1);
+                    boolean addsColumn = COLUMN.matcher(statement.group(2))
+                            .results()
+                            .anyMatch(column -> !existing.contains(table + "." + column.group(1)));
+                    if (!existing.contains(table) || (addsColumn && !onlyNewTables)) {
+                        tables.add(table);
+                    }
+                });
         return tables;
     }
 
