@@ -116,12 +116,12 @@ class InterruptedCallsTest {
             IMap<String, String> map = grid.kv();
             map.set(key, "v");
             CompletableFuture<?> call;
-            try (HeldRow row = HeldRow.of(database, SHARD, key)) {
+            try (HeldRow row = HeldRow.ofEveryWrite(database, SHARD)) {
                 call = CompletableFuture.runAsync(
                         () -> map.executeOnEntries(new AppendX()), task -> new Thread(task).start());
                 await().until(() -> !database.query(
                                 SHARD,
-                                "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%INSERT INTO \"kv\".entries%'")
+                                "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'")
                         .isEmpty());
                 CompletableFuture<?> killed =
                         CompletableFuture.runAsync(() -> grid.kill(owner), task -> new Thread(task).start());
