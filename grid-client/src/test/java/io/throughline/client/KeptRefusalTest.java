@@ -18,6 +18,7 @@ import io.throughline.mapstore.fixture.FaultProxy.Direction;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +76,7 @@ class KeptRefusalTest {
     @Test
     void a_fallback_that_cannot_reach_the_shard_keeps_the_members_refusal() throws Exception {
         int port = database.shards().shard(Shop.SHARD).primary().port();
-        try (FaultProxy toShard = FaultProxy.to(() -> new InetSocketAddress("127.0.0.1", port));
+        try (FaultProxy toShard = FaultProxy.to(() -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 FaultProxy toMember = FaultProxy.to(grid.member(0).getCluster().getLocalMember()::getSocketAddress)) {
             ClientConfig config =
                     new ClientConfig().setClusterName(grid.member(0).getConfig().getClusterName());

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ final class LoseAnswer implements FaultInjector {
     private void writeAndReplace(ScriptKeys key, Call call, Hands replacer, Struck now) {
         AtomicReference<String> last = new AtomicReference<>(stage.fresh());
         stage.play(FaultName.LOSE_ANSWER.text(), () -> {
-            key.each(stage.stock(), call, () -> new Action.Put(last.get()));
+            key.each(stage.stock(), call, () -> new Action.Put(Objects.requireNonNull(last.get())));
             now.writing().reach();
             while (!now.lost().isReached() && stage.pause(Duration.ZERO)) {
                 key.each(stage.stock(), call, () -> new Action.Put(last.updateAndGet(stored -> stage.fresh())));

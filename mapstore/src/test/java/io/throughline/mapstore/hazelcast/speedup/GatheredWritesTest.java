@@ -135,7 +135,7 @@ class GatheredWritesTest {
         }
 
         assertThat(operations() - before).isLessThan(CALLS);
-        assertThat(users.get(key).getValue()).contains("\"rank\"", "7");
+        assertThat(String.valueOf(users.get(key))).contains("\"rank\"", "7");
     }
 
     private long operations() {

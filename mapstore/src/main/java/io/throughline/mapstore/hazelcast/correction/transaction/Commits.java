@@ -159,10 +159,11 @@ public final class Commits {
             }
         });
         // A commit that a migration or a lost owner has cut short may have left its lock at the next owner.
-        List<TransactionLogRecord> cutShort = failures.keySet().stream()
-                .filter(record -> CodedMessage.of(failures.get(record))
+        List<TransactionLogRecord> cutShort = failures.entrySet().stream()
+                .filter(failure -> CodedMessage.of(failure.getValue())
                         .filter(coded -> coded.code().equals(ErrorCode.PARTITION_MOVED.name()))
                         .isPresent())
+                .map(Map.Entry::getKey)
                 .toList();
         FutureUtil.waitUntilAllResponded(new TransactionLog(cutShort).rollback(engine));
         return failures;

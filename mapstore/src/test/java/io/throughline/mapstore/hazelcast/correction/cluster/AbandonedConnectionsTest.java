@@ -81,7 +81,7 @@ class AbandonedConnectionsTest {
         CompletableFuture<Boolean> release = new CompletableFuture<>();
         try (BurstClient old = logIn(client)) {
             set(old, "queued", "new");
-            Partitions.inBackground(() -> Partitions.onPartitionThread(member, "queued", records -> {
+            var unused = Partitions.inBackground(() -> Partitions.onPartitionThread(member, "queued", records -> {
                 occupied.complete(true);
                 return release.join();
             }));

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -249,7 +250,7 @@ class RowDecidesTest {
     void a_processor_that_writes_its_own_key_through_its_map_runs_once() {
         IMap<String, Object> map = withZeros(Kind.KV);
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
-        meanwhile = own -> inside.set(own, Kind.KV.plusOne(own, inside.get(own)));
+        meanwhile = own -> inside.set(own, Kind.KV.plusOne(own, Objects.requireNonNull(inside.get(own))));
 
         map.executeOnKey(key, entry -> {
             meanwhile.accept(entry.getKey());
