@@ -25,6 +25,9 @@ PRIMARY, SECOND = Host("primary", 5432), Host("second", 5432)
         pytest.param(True, History(1, 3, False, 0), 0, False, id="a standby that was promoted by mistake"),
         pytest.param(False, History(1, 3, False, 0), 3, False, id="a restore in place that this process saw"),
         pytest.param(False, History(9, 3, True, 0), 0, False, id="a host of another cluster"),
+        pytest.param(False, History(1, 2, True, 0), 2, True, id="a second promotion to the same timeline"),
+        pytest.param(False, History(1, 2, True, 0, standby=True), 0, False, id="a standby on the same timeline"),
+        pytest.param(True, History(1, 2, True, 0), 0, False, id="the same primary under another name"),
     ],
 )
 def test_a_primary_is_a_former_one_only_after_a_failover(has_standby: bool, other: History, undone: int, replaced: bool):

@@ -88,8 +88,9 @@ class Server:
         others = self._survey.beside(host, history, Host(*newest) if 0 < timeline < history.timeline else None, read)
         successor = history.successor_among(others, undone)
         if successor is not None:
+            tie = " too, with a standby" if others[successor].timeline == history.timeline else ""
             raise psycopg.OperationalError(
-                f"is a former primary: it is on timeline {history.timeline}, and {successor} is on {others[successor].timeline}."
+                f"is a former primary: it is on timeline {history.timeline}, and {successor} is on {others[successor].timeline}{tie}."
                 " Stop it. If the shard was restored there, stop the other host instead, and clone it again"
             )
 

@@ -53,7 +53,8 @@ SELECT (pg_control_system()).system_identifier,
        CASE WHEN pg_is_in_recovery() THEN receiver.pid IS NOT NULL
             ELSE EXISTS (SELECT FROM pg_stat_replication AS sender JOIN pg_stat_activity AS session USING (pid)
                          WHERE session.datid IS NULL AND (sender.state IS NULL OR sender.replay_lsn IS NOT NULL)) END,
-       coalesce(received_tli, 0)
+       coalesce(received_tli, 0),
+       pg_is_in_recovery()
 FROM (SELECT) AS one LEFT JOIN pg_stat_wal_receiver AS receiver ON coalesce(status, 'streaming') = 'streaming'"""
 
 WHOSE_SHARD_AND_CLOCK = f"SELECT shard, {_NOW} FROM throughline.grid"

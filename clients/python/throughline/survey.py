@@ -26,12 +26,14 @@ class History(NamedTuple):
         timeline: on a standby, it can be too low, but never too high.
         replicates: whether a primary has a standby, or a standby receives WAL.
         follows: the timeline that a standby receives, or 0 if it receives none or the role may not see that.
+        standby: whether the host is in recovery.
     """
 
     cluster: int
     timeline: int
     replicates: bool
     follows: int
+    standby: bool = False
 
     def successor_among(self, others: Mapping[Host, History], undone: int) -> Host | None:
         """Returns a host whose history shows that this primary was replaced.
@@ -43,11 +45,17 @@ class History(NamedTuple):
             others: the answers of the other hosts.
             undone: the highest timeline that a restore of this primary is known to have undone, or 0.
         """
-        known = max(self.timeline, undone)
-        newer = [host for host, other in others.items() if other.cluster == self.cluster and other.timeline > known]
+        newer = [host for host, other in others.items() if other.cluster == self.cluster and self._is_behind(other, undone)]
         if self.replicates and not any(others[host].replicates for host in newer):
             return None
         return max(newer, key=lambda host: others[host].timeline, default=None)
+
+    def _is_behind(self, other: History, undone: int) -> bool:
+        # A standby that has not heard of the last promotion gives its own timeline the same number. Of two such primaries, only the one
+        # with a standby can commit.
+        if other.timeline == self.timeline:
+            return not self.replicates and other.replicates and not other.standby and undone <= self.timeline
+        return other.timeline > max(self.timeline, undone)
 
     def leads_most_of(self, hosts: int, others: Iterable[History]) -> bool:
         """Whether this primary and the standbys on its timeline are most of the hosts, so that the others need not be awaited."""

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param replicates whether a primary has a standby, or a standby receives WAL
  * @param follows the timeline that a standby receives, or 0 if it receives none or the role may not see that
  */
-record HostHistory(long cluster, int timeline, boolean replicates, int follows) {
+record HostHistory(long cluster, int timeline, boolean replicates, int follows, boolean standby) {
 
     /**
      * Every role may run this. A standby's control file learns of a timeline only when the standby next writes a page or makes a restart
@@ -33,14 +33,16 @@ record HostHistory(long cluster, int timeline, boolean replicates, int follows) 
                    CASE WHEN pg_is_in_recovery() THEN receiver.pid IS NOT NULL
                         ELSE EXISTS (SELECT FROM pg_stat_replication AS sender JOIN pg_stat_activity AS session USING (pid)
                                      WHERE session.datid IS NULL AND (sender.state IS NULL OR sender.replay_lsn IS NOT NULL)) END,
-                   coalesce(received_tli, 0)
+                   coalesce(received_tli, 0),
+                   pg_is_in_recovery()
             FROM (SELECT) AS one LEFT JOIN pg_stat_wal_receiver AS receiver ON coalesce(status, 'streaming') = 'streaming'""".formatted(Timeline.CURRENT);
 
     /** Returns nothing if the server does not tell. Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions. */
     static Optional<HostHistory> of(Connection connection) throws SQLException {
         try {
             return Queries.plain(connection, QUERY)
-                    .first(row -> new HostHistory(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getInt(4)));
+                    .first(row -> new HostHistory(
+                            row.getLong(1), row.getInt(2), row.getBoolean(3), row.getInt(4), row.getBoolean(5)));
         } catch (SQLException failure) {
             if (connection.isClosed()) {
                 throw failure;
@@ -57,13 +59,22 @@ record HostHistory(long cluster, int timeline, boolean replicates, int follows) 
      */
     Optional<Map.Entry<HostAndPort, HostHistory>> successorAmong(Map<HostAndPort, HostHistory> others, int undone) {
         List<Map.Entry<HostAndPort, HostHistory>> newer = others.entrySet().stream()
-                .filter(other ->
-                        other.getValue().cluster == cluster && other.getValue().timeline > Math.max(timeline, undone))
+                .filter(other -> other.getValue().cluster == cluster && isBehind(other.getValue(), undone))
                 .toList();
         if (replicates && newer.stream().noneMatch(other -> other.getValue().replicates)) {
             return Optional.empty();
         }
         return newer.stream().max(Comparator.comparingInt(other -> other.getValue().timeline));
+    }
+
+    /**
+     * A standby that has not heard of the last promotion gives its own timeline the same number. Of two such primaries, only the one
+     * with a standby can commit.
+     */
+    private boolean isBehind(HostHistory other, int undone) {
+        return other.timeline == timeline
+                ? !replicates && other.replicates && !other.standby && undone <= timeline
+                : other.timeline > Math.max(timeline, undone);
     }
 
     /** Whether this primary and the standbys on its timeline are most of the shard's hosts, so that the others need not be awaited. */

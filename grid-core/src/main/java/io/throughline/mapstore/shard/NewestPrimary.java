@@ -98,6 +98,9 @@ final class NewestPrimary {
                         history.timeline(),
                         successor.get().getKey() + " is on "
                                 + successor.get().getValue().timeline()
+                                + (successor.get().getValue().timeline() == history.timeline()
+                                        ? " too, with a standby"
+                                        : "")
                                 + ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
             }
         } catch (InterruptedException e) {

@@ -20,6 +20,8 @@ class HostHistoryTest {
             a restore in place that this process saw,   false, 1, 3, false, 3, false
             a host of another cluster,                  false, 9, 3, true,  0, false
             a standby on the same timeline,             false, 1, 2, true,  0, false
+            a second promotion to the same timeline,    false, 1, 2, true,  2, true
+            the same primary under another name,        true,  1, 2, true,  0, false
             """)
     void a_primary_is_a_former_one_only_after_a_failover(
             String what,
@@ -29,10 +31,11 @@ class HostHistoryTest {
             boolean replicates,
             int undone,
             boolean replaced) {
-        Map<HostAndPort, HostHistory> others =
-                Map.of(new HostAndPort("other", 5432), new HostHistory(cluster, timeline, replicates, 0));
+        Map<HostAndPort, HostHistory> others = Map.of(
+                new HostAndPort("other", 5432),
+                new HostHistory(cluster, timeline, replicates, 0, what.startsWith("a standby on")));
 
-        assertThat(new HostHistory(1, 2, hasStandby, 0)
+        assertThat(new HostHistory(1, 2, hasStandby, 0, false)
                         .successorAmong(others, undone)
                         .isPresent())
                 .as(what)
@@ -41,15 +44,15 @@ class HostHistoryTest {
 
     @Test
     void only_a_standby_that_is_seen_to_follow_ends_the_wait_for_the_third_host() {
-        HostHistory primary = new HostHistory(1, 2, true, 0);
+        HostHistory primary = new HostHistory(1, 2, true, 0, false);
 
-        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(1, 2, true, 2))))
+        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(1, 2, true, 2, true))))
                 .isTrue();
-        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(1, 2, true, 0))))
+        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(1, 2, true, 0, true))))
                 .isFalse();
-        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(9, 2, true, 2))))
+        assertThat(primary.leadsMostOf(3, List.of(new HostHistory(9, 2, true, 2, true))))
                 .isFalse();
-        assertThat(primary.leadsMostOf(4, List.of(new HostHistory(1, 2, true, 2))))
+        assertThat(primary.leadsMostOf(4, List.of(new HostHistory(1, 2, true, 2, true))))
                 .isFalse();
     }
 }

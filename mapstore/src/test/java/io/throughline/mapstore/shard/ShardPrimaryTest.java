@@ -139,6 +139,25 @@ class ShardPrimaryTest {
     }
 
     @Test
+    void of_two_primaries_on_one_timeline_the_one_without_a_standby_is_refused() throws SQLException {
+        try (HandMadeServer first = HandMadeServer.start();
+                HandMadeServer former = first.standby("former");
+                HandMadeServer promoted = first.standby("promoted")) {
+            first.stop();
+            former.promote();
+            promoted.promote();
+            try (HandMadeServer follower = promoted.standby("follower")) {
+                await().until(() -> promoted.one(
+                                "SELECT count(*) FROM pg_stat_replication WHERE replay_lsn IS NOT NULL")
+                        .equals("1"));
+
+                assertThat(portFoundBy("postgres", first, hostsOf(former, promoted, follower)))
+                        .isEqualTo(promoted.port());
+            }
+        }
+    }
+
+    @Test
     void scans_leave_a_former_primary_as_soon_as_the_member_has_seen_the_new_one(@TempDir Path folder)
             throws IOException {
         try (HandMadeServer former = HandMadeServer.start();
