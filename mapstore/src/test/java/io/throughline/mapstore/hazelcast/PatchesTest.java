@@ -73,11 +73,11 @@ class PatchesTest {
             assertThat(PatchAttributes.lacking(grid.member(0).getCluster().getLocalMember())
                             .orElseThrow())
                     .extracting(PatchStatus::name)
-                    .containsExactly("coalesced-writes", "inline-backup-acks");
+                    .containsExactly("coalesced-writes", "gathered-writes", "inline-backup-acks");
         }
         assertThat(logged(Level.INFO))
                 .contains("Corrections: join-check, ", "Speed-ups: stacked-stores, ", "Features: heap-limits, ")
-                .contains("switched off: coalesced-writes, inline-backup-acks.");
+                .contains("switched off: gathered-writes, coalesced-writes, inline-backup-acks.");
         assertThat(logged(Level.WARN) + logged(Level.ERROR)).isEmpty();
     }
 
