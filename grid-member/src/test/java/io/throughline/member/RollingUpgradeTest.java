@@ -125,6 +125,8 @@ class RollingUpgradeTest {
             upgradeTheOtherMembers(client, tables);
             atEachStage.accept(client);
             resilient.takeTurns();
+
+            takeOneMemberBack(release, client, tables);
             load.assertAllWritten();
         } finally {
             client.shutdown();
@@ -287,6 +289,14 @@ class RollingUpgradeTest {
         restart(3, folder.member(3));
         tables.assertWritten(client);
         changeThePlainMap(client);
+    }
+
+    /** The others have sent each other batched backups. They must send single ones to this member, which logs an unknown type otherwise. */
+    private void takeOneMemberBack(List<Path> release, HazelcastInstance client, TablesOfEachKind tables) {
+        restart(3, folder.member(3).classPath(release));
+        tables.assertWritten(client);
+        changeThePlainMap(client);
+        assertThat(members.get(2).log()).content().doesNotContain("HazelcastSerializationException");
     }
 
     /** A class of today's would stand in for one that the release lacks, or has in another place. */

@@ -4,6 +4,7 @@ import io.throughline.client.SideBySide.Refusal;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.LockOwner;
 import java.time.Duration;
@@ -53,9 +54,6 @@ final class KeyOrder {
             return new Target(map, read.key(), read.shard(), read::refused);
         }
     }
-
-    /** A member stores no more writes of one key with one commit. */
-    private static final int MOST_OF_A_TURN = 256;
 
     private record Name(LockOwner thread, String map, Object key) {}
 
@@ -228,7 +226,9 @@ final class KeyOrder {
             }
             Write<?> first = waiting.removeFirst();
             current = new ArrayList<>(List.of(first));
-            while (current.size() < MOST_OF_A_TURN && !waiting.isEmpty() && first.sharesTurnWith(waiting.getFirst())) {
+            while (current.size() < Attempt.MOST_OF_A_TURN
+                    && !waiting.isEmpty()
+                    && first.sharesTurnWith(waiting.getFirst())) {
                 current.add(waiting.removeFirst());
             }
             // A fault can still swap the puts of a turn. The last put of a burst goes alone, so that its value stays.

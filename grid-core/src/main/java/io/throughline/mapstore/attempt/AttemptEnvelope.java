@@ -18,6 +18,12 @@ public record AttemptEnvelope(Attempt attempt, Object value) {
 
     private static final int HEADER_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
 
+    /** Reads the attempt's id from an envelope of any version. Returns 0 if the envelope is too short, which opening it will report. */
+    public static long idIn(byte[] sealed) {
+        int offset = Serialized.PAYLOAD_OFFSET + 1 + Long.BYTES;
+        return sealed.length < offset + Long.BYTES ? 0 : ByteBuffer.wrap(sealed).getLong(offset);
+    }
+
     /**
      * Opens an envelope around a serialized value, without deserializing anything.
      *

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null for a {@link Kind#REMOVE}, and only then
  * @param expected the value that a {@link Kind#REPLACE} replaces; null for the other kinds
- * @param id a random number by which the row takes the write only once. It is odd if the write has a condition.
+ * @param id the number by which the row takes the write only once ({@code Attempt}). It is odd if the write has a condition.
  * @param ttlMillis the entry's time to live, or 0 if it is permanent
  */
 public record DirectWrite(
@@ -53,6 +53,11 @@ public record DirectWrite(
     /** Returns the size of the value. */
     public int bytes() {
         return value == null ? 0 : value.bytes();
+    }
+
+    /** Returns this write under another id. Nothing of it may have been sent. */
+    public DirectWrite withId(long other) {
+        return new DirectWrite(kind, address, value, expected, other, ttlMillis);
     }
 
     /** Returns this write for a row that has moved. */

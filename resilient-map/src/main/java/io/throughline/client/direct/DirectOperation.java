@@ -19,7 +19,7 @@ public final class DirectOperation {
 
     private static final AtomicLong MADE = new AtomicLong();
 
-    private final DirectWrite write;
+    private volatile DirectWrite write;
 
     /** Where the row was when the call began. Its clock is that of the attempts, wherever the row moves. */
     private final DirectShard shard;
@@ -66,6 +66,9 @@ public final class DirectOperation {
     public void takeTurn(@Nullable DirectOperation after) {
         number = MADE.incrementAndGet();
         earlier = after;
+        if (after != null) {
+            write = write.withId(Attempt.nextInTurn(after.write.id()));
+        }
     }
 
     private @Nullable PendingWrite startedBefore() {

@@ -1,5 +1,6 @@
 package io.throughline.client.direct;
 
+import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.Obstacle;
@@ -73,7 +74,7 @@ enum Verdict {
             // A later put to a user's table may have left this one's columns as they were.
             return !write.kind().conditional()
                             && !write.table().has(Trait.PARTIAL_PUTS)
-                            && overwritten(reply.attempts(), firstSent + spread.ahead())
+                            && overwritten(write, reply.attempts(), firstSent + spread.ahead())
                     ? WRITTEN
                     : FORGOTTEN;
         }
@@ -112,11 +113,12 @@ enum Verdict {
 
     /**
      * Whether an unconditional write was taken since: then this one, taken or not, counts as written just before it. Such
-     * writes have even ids.
+     * writes have even ids. A later put of its own turn counts whatever its time.
      */
-    private static boolean overwritten(List<Long> attempts, long firstSent) {
+    private static boolean overwritten(DirectWrite write, List<Long> attempts, long firstSent) {
         for (int id = 0; id < attempts.size(); id += 2) {
-            if (attempts.get(id) % 2 == 0 && attempts.get(id + 1) > firstSent + MARGIN_MILLIS) {
+            if (Attempt.isLaterInTurn(attempts.get(id), write.id())
+                    || (attempts.get(id) % 2 == 0 && attempts.get(id + 1) > firstSent + MARGIN_MILLIS)) {
                 return true;
             }
         }

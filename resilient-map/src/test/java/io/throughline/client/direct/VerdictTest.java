@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VerdictTest {
 
@@ -112,6 +114,16 @@ class VerdictTest {
         assertThat(afterACopy(Kind.PUT, remembering(2L, 500_040L, 4L, 500_030L, 6L, 500_020L, 8L, 500_010L)))
                 .as("all within what this client may be off with")
                 .isEqualTo(Verdict.FORGOTTEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1002,WRITTEN", "1510,WRITTEN", "1512,FORGOTTEN", "1003,FORGOTTEN", "998,FORGOTTEN"})
+    void only_a_later_put_of_its_own_turn_overwrites_a_put_at_any_time(long remembered, Verdict expected) {
+        DirectWrite put = new DirectWrite(Kind.PUT, RowAddress.of(Verb.PUT, KV, "k", 0, "shard-1"), null, null, 1000);
+        DirectReply reply = remembering(2L, NOW, remembered, NOW, 6L, NOW, 8L, NOW);
+
+        assertThat(Verdict.of(put, reply, NOW, NOW, Duration.ofMinutes(1), true))
+                .isEqualTo(expected);
     }
 
     @Test

@@ -45,6 +45,7 @@ final class QueuedCall {
     /**
      * A fallback whose id the row has forgotten counts as written only if the row has taken a write more than 50 ms after it was sent
      * ({@code Verdict}). Clients of every release judge like that, so an attempt waits this long before a run may overwrite it.
+     * A later put of its own turn needs no wait, because the client that has numbered both recognizes that id in the row.
      */
     private static final long OLD_AFTER_MILLIS = 60;
 
@@ -120,11 +121,15 @@ final class QueuedCall {
 
     /** A plain write would have the row neither judge nor record the attempts, and might use the value of one that turns out to be late. */
     private boolean mayOverwrite(QueuedCall before) {
-        if (!isAttempt(operation.createState())) {
-            return before.attempt == null;
+        State call = operation.createState();
+        Attempt earlier = before.attempt;
+        if (!isAttempt(call) || earlier == null) {
+            return !isAttempt(call) && earlier == null;
         }
+        long id = AttemptEnvelope.idIn(((Data) call.getNewValue()).toByteArray());
         long now = operation.getNodeEngine().getClusterService().getClusterTime();
-        return before.attempt != null && now - before.operation.getInvocationTime() >= OLD_AFTER_MILLIS;
+        return Attempt.isLaterInTurn(id, earlier.id())
+                || now - before.operation.getInvocationTime() >= OLD_AFTER_MILLIS;
     }
 
     /** Takes the row's latest value as its input, and gives the row its output. Returns the bytes that it holds until its turn. */

@@ -406,9 +406,34 @@ class CombiningTest {
     @Test
     void an_attempt_that_has_only_just_arrived_is_not_overwritten() {
         double before = grid.combinedWrites();
+        sendAsIfJustArrived(List.of(attempt("a"), attempt("b"), attempt("c")));
+
+        assertThat(answers()).containsOnly("null");
+        assertThat(grid.combinedWrites()).isEqualTo(before);
+    }
+
+    @Test
+    void the_attempts_of_one_turn_share_a_commit_without_a_wait() {
+        List<Put> puts = new ArrayList<>();
+        for (int number = 0; number < 8; number++) {
+            DirectOperation put = direct.map("kv", String.class).put(key, "v" + number);
+            put.takeTurn(number == 0 ? null : puts.get(number - 1).operation());
+            puts.add(new Put(put, put.attempt(TIMEOUT), "v" + number));
+        }
+        double before = grid.combinedWrites();
+        sendAsIfJustArrived(puts);
+
+        assertThat(answers()).containsOnly("null");
+        assertThat(grid.combinedWrites() - before).isEqualTo(7);
+        assertThat(puts).allMatch(Put::fallBack);
+        assertThat(row(key)).isEqualTo("v7");
+    }
+
+    private void sendAsIfJustArrived(List<Put> puts) {
         queued(() -> {
-            List<CompletionStage<?>> sent = List.of(send(attempt("a")), send(attempt("b")), send(attempt("c")));
-            Partitions.awaitOperations(owner, key, 4);
+            List<CompletionStage<?>> sent =
+                    puts.stream().<CompletionStage<?>>map(this::send).toList();
+            Partitions.awaitOperations(owner, key, puts.size() + 1);
             long future = System.currentTimeMillis() + TIMEOUT.toMillis();
             Partitions.onPartitionThread(owner, key, store -> {
                 store.getOffloadedOperations()
@@ -417,9 +442,6 @@ class CombiningTest {
             });
             return sent;
         });
-
-        assertThat(answers()).containsOnly("null");
-        assertThat(grid.combinedWrites()).isEqualTo(before);
     }
 
     @Test

@@ -38,6 +38,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.mapstore.schema.SchemaCheck;
 import java.io.IOException;
@@ -210,6 +211,25 @@ class LoginsAndRightsTest {
                         .counter()
                         .count())
                 .isGreaterThanOrEqualTo(6);
+    }
+
+    @Test
+    void the_sets_of_a_user_who_may_write_are_gathered_and_those_of_a_reader_are_denied() {
+        IMap<String, String> writable = clientOf(addUser("gatherer", "SELECT, INSERT, UPDATE ON kv.entries"))
+                .getMap("kv");
+        IMap<String, String> readable =
+                clientOf(addUser("bystander", "SELECT ON kv.entries")).getMap("kv");
+        writable.set("gathered", "first");
+        long before = Partitions.operationsRun(grid.member(0), "gathered");
+
+        for (int call = 0; call < 40; call++) {
+            writable.set("gathered", "allowed");
+        }
+        assertDenied(() -> readable.set("gathered", "denied"), "bystander");
+
+        assertThat(Partitions.operationsRun(grid.member(0), "gathered") - before)
+                .isLessThan(20);
+        assertThat(readable.get("gathered")).isEqualTo("allowed");
     }
 
     @Test
