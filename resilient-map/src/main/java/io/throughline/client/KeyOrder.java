@@ -4,13 +4,13 @@ import io.throughline.client.SideBySide.Refusal;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.mapstore.ErrorCode;
-import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.LockOwner;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +54,9 @@ final class KeyOrder {
             return new Target(map, read.key(), read.shard(), read::refused);
         }
     }
+
+    /** A member stores no more writes of one key with one commit. */
+    private static final int MOST_OF_A_TURN = 256;
 
     private record Name(LockOwner thread, String map, Object key) {}
 
@@ -152,6 +155,11 @@ final class KeyOrder {
             return kind == next.kind && (kind == Kind.PUT || kind == Kind.REMOVE);
         }
 
+        /** A read that waits for this put must not see a later one. */
+        boolean leavesTurnOpen() {
+            return kind == Kind.PUT && laterReads.isEmpty();
+        }
+
         void start(Line line, Turn turn) {
             if (countedIn != null) {
                 countedIn.decrementAndGet();
@@ -172,17 +180,59 @@ final class KeyOrder {
         private int unfinished = 1;
         private boolean shardIsFailing;
 
+        /** The current turn, while further puts may join it: it began with several puts, none of them has failed, and no read waits for it. */
+        private @Nullable Turn open;
+
+        /** Whether a thread is starting puts of the open turn. They must be sent in order. */
+        private boolean starting;
+
         Line(Name name, Write<?> first) {
             this.name = name;
             this.current = List.of(first);
         }
 
-        synchronized boolean add(Write<?> write, Target target) {
-            if (unfinished == 0) {
-                return false;
+        boolean add(Write<?> write, Target target) {
+            Turn joined;
+            synchronized (this) {
+                if (unfinished == 0) {
+                    return false;
+                }
+                write.countedIn = write.kind == Kind.ONE_OF_MANY ? null : admit(target);
+                waiting.add(write);
+                joined = starting ? null : open;
+                starting = true;
             }
-            write.countedIn = write.kind == Kind.ONE_OF_MANY ? null : admit(target);
-            return waiting.add(write);
+            if (joined != null) {
+                startJoining(joined);
+            }
+            return true;
+        }
+
+        /** Waiting puts join the running turn, or each put of a steady stream would first wait for a whole turn in the client. */
+        private void startJoining(Turn turn) {
+            for (Write<?> put = nextToJoin(turn); put != null; put = nextToJoin(turn)) {
+                put.start(this, turn);
+            }
+        }
+
+        /** A put that joins gets the turn's deadline, so most of that time must be left. The last put of a burst never joins. */
+        private synchronized @Nullable Write<?> nextToJoin(Turn turn) {
+            if (open != turn) {
+                return null;
+            }
+            Iterator<Write<?>> next = waiting.iterator();
+            starting = waiting.size() > 1
+                    && next.next().leavesTurnOpen()
+                    && next.next().kind == Kind.PUT
+                    && unfinished < MOST_OF_A_TURN
+                    && !turn.skipsMember()
+                    && System.nanoTime() - turn.begunNanos() < cacheTimeout.toNanos() / 4;
+            if (!starting) {
+                return null;
+            }
+            unfinished++;
+            current.add(waiting.getFirst());
+            return waiting.removeFirst();
         }
 
         synchronized boolean addRead(Runnable read, Target target, boolean ofMany) {
@@ -190,6 +240,7 @@ final class KeyOrder {
                 return false;
             }
             AtomicInteger countedIn = ofMany ? new AtomicInteger(1) : admit(target);
+            open = null;
             Write<?> earlier = waiting.isEmpty() ? current.get(0) : waiting.getLast();
             return earlier.laterReads.add(() -> {
                 read.run();
@@ -203,6 +254,7 @@ final class KeyOrder {
                 // A quick failure, such as a violated constraint, says nothing about the next write.
                 shardIsFailing =
                         failed && (shardIsFailing || System.nanoTime() - turn.begunNanos() >= cacheTimeout.toNanos());
+                open = failed ? null : open;
                 if (--unfinished > 0) {
                     return;
                 }
@@ -212,6 +264,9 @@ final class KeyOrder {
                 } else {
                     Turn next = turnAfter(turn);
                     current.forEach(write -> starts.add(() -> write.start(this, next)));
+                    starts.add(() -> startJoining(next));
+                    open = current.size() > 1 && current.stream().allMatch(Write::leavesTurnOpen) ? next : null;
+                    starting = true;
                 }
             }
             if (!starts.isEmpty()) {
@@ -226,9 +281,7 @@ final class KeyOrder {
             }
             Write<?> first = waiting.removeFirst();
             current = new ArrayList<>(List.of(first));
-            while (current.size() < Attempt.MOST_OF_A_TURN
-                    && !waiting.isEmpty()
-                    && first.sharesTurnWith(waiting.getFirst())) {
+            while (current.size() < MOST_OF_A_TURN && !waiting.isEmpty() && first.sharesTurnWith(waiting.getFirst())) {
                 current.add(waiting.removeFirst());
             }
             // A fault can still swap the puts of a turn. The last put of a burst goes alone, so that its value stays.

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyOrderTest {
 
@@ -20,7 +22,7 @@ class KeyOrderTest {
     private static final Target KEY =
             new Target("kv", "key", "shard-1", (code, what, wayOut, cause) -> new RefusedException(code, what, cause));
 
-    private final KeyOrder order = new KeyOrder(6, Duration.ZERO, Runnable::run);
+    private KeyOrder order = new KeyOrder(6, Duration.ZERO, Runnable::run);
     private final List<Started> running = new ArrayList<>();
 
     private void call(Kind... kinds) {
@@ -52,6 +54,44 @@ class KeyOrderTest {
         assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
         assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
         assertThat(order.isWriting("kv", "key")).isFalse();
+    }
+
+    /** Leaves a turn of two puts running, and a third put waiting. */
+    private void beginBurst(Duration cacheTimeout) {
+        order = new KeyOrder(6, cacheTimeout, Runnable::run);
+        call(Kind.PUT, Kind.PUT, Kind.PUT, Kind.PUT);
+        endTurn();
+    }
+
+    @Test
+    void further_puts_join_a_young_turn_except_for_the_last_one() {
+        beginBurst(Duration.ofHours(1));
+        call(Kind.PUT, Kind.PUT, Kind.REMOVE, Kind.PUT, Kind.PUT);
+
+        assertThat(running)
+                .extracting(Started::turn)
+                .hasSize(4)
+                .containsOnly(running.get(0).turn());
+        endTurn();
+        assertThat(endTurn()).containsExactly(Kind.PUT);
+        assertThat(endTurn()).containsExactly(Kind.REMOVE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"is old", "has failed", "has a reader", "skips the member"})
+    void no_put_joins_a_turn_that(String state) {
+        beginBurst(state.equals("is old") ? Duration.ZERO : Duration.ofHours(1));
+        switch (state) {
+            case "has failed" -> running.get(0).outcome().completeExceptionally(new IllegalStateException());
+            case "has a reader" ->
+                assertThat(order.read(KEY, false, () -> CompletableFuture.completedFuture(true)))
+                        .isNotDone();
+            case "skips the member" -> running.get(0).turn().skipMember();
+            default -> {}
+        }
+        call(Kind.PUT, Kind.PUT);
+
+        assertThat(running).hasSize(2);
     }
 
     @Test

@@ -5,16 +5,13 @@ package io.throughline.mapstore.attempt;
  *
  * @param deadline milliseconds since 1970 on the shard's clock, above 0: a row refuses what comes with an earlier one than
  *     its {@code not_before}
- * @param id names the operation that this tries, which a row takes once, however often it is sent. It is random, except that the puts
- *     which a thread starts together on one key may count upwards from the first one's.
+ * @param id names the operation that this tries, which a row takes once, however often it is sent. It is random, except that a process
+ *     may count its puts upwards from a random even number, in the order in which their turns begin.
  */
 public record Attempt(long deadline, long id) {
 
-    /** A client starts at most this many puts of one key together, as a turn. A member stores no more of them with one commit. */
-    public static final int MOST_OF_A_TURN = 256;
-
-    /** The id of a put is even. */
-    private static final long STEP = 2;
+    /** Two ids that are closer than this come from the same count. Random ones are so close once in 2^40 times. */
+    private static final long CLOSE = 1 << 24;
 
     /** @throws IllegalArgumentException if the deadline is not above 0 */
     public Attempt {
@@ -23,14 +20,9 @@ public record Attempt(long deadline, long id) {
         }
     }
 
-    /** Returns the id for the next put of a turn. */
-    public static long nextInTurn(long id) {
-        return id + STEP;
-    }
-
-    /** Tells whether an id belongs to a later put of the same turn. Two random ids look like that once in 2^55 times. */
-    public static boolean isLaterInTurn(long id, long earlierId) {
+    /** Tells whether an id belongs to a put that the same process has begun after the other one. */
+    public static boolean isCountedAfter(long id, long earlierId) {
         long distance = id - earlierId;
-        return distance > 0 && distance < STEP * MOST_OF_A_TURN && distance % STEP == 0;
+        return distance > 0 && distance < CLOSE && distance % 2 == 0;
     }
 }

@@ -7,6 +7,7 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.table.DirectWrite;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class DirectOperation {
 
     private static final AtomicLong MADE = new AtomicLong();
+
+    /** The ids of puts count upwards from here, so that the row's ids can show which put came later ({@link Attempt#isCountedAfter}). */
+    private static final long FIRST_ID = new SecureRandom().nextLong() & ~1;
 
     private volatile DirectWrite write;
 
@@ -66,8 +70,8 @@ public final class DirectOperation {
     public void takeTurn(@Nullable DirectOperation after) {
         number = MADE.incrementAndGet();
         earlier = after;
-        if (after != null) {
-            write = write.withId(Attempt.nextInTurn(after.write.id()));
+        if (write.kind() == DirectWrite.Kind.PUT) {
+            write = write.withId(FIRST_ID + 2 * number);
         }
     }
 

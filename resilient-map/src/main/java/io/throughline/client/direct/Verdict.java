@@ -113,11 +113,11 @@ enum Verdict {
 
     /**
      * Whether an unconditional write was taken since: then this one, taken or not, counts as written just before it. Such
-     * writes have even ids. A later put of its own turn counts whatever its time.
+     * writes have even ids. A later put of this process counts whatever its time.
      */
     private static boolean overwritten(DirectWrite write, List<Long> attempts, long firstSent) {
         for (int id = 0; id < attempts.size(); id += 2) {
-            if (Attempt.isLaterInTurn(attempts.get(id), write.id())
+            if (Attempt.isCountedAfter(attempts.get(id), write.id())
                     || (attempts.get(id) % 2 == 0 && attempts.get(id + 1) > firstSent + MARGIN_MILLIS)) {
                 return true;
             }

@@ -117,8 +117,8 @@ class VerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1002,WRITTEN", "1510,WRITTEN", "1512,FORGOTTEN", "1003,FORGOTTEN", "998,FORGOTTEN"})
-    void only_a_later_put_of_its_own_turn_overwrites_a_put_at_any_time(long remembered, Verdict expected) {
+    @CsvSource({"1002,WRITTEN", "16778214,WRITTEN", "16778216,FORGOTTEN", "1003,FORGOTTEN", "998,FORGOTTEN"})
+    void only_a_later_put_of_the_same_process_overwrites_a_put_at_any_time(long remembered, Verdict expected) {
         DirectWrite put = new DirectWrite(Kind.PUT, RowAddress.of(Verb.PUT, KV, "k", 0, "shard-1"), null, null, 1000);
         DirectReply reply = remembering(2L, NOW, remembered, NOW, 6L, NOW, 8L, NOW);
 

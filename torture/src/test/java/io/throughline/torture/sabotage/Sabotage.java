@@ -9,13 +9,14 @@ import java.util.Map;
 /** A mechanism that is taken out, by changing texts in the product's classes, or emptying methods, as they are loaded. */
 @SuppressWarnings("ImmutableEnumChecker") // the lists and maps are unmodifiable copies
 enum Sabotage {
-    /** Members that were replaced write on. A batch's cutoff, or a claim's condition, would stop those writes too. */
+    /** Members that were replaced write on. The lease, a batch's cutoff or a claim's condition would stop those writes too. */
     WRITER_CHECK(
             Run.of("replace-writer").with(8, "java", "claim"),
             Map.of(
                     "epoch = ? AND NOT fenced", "(epoch = ? OR true)",
                     "> ? THEN '%s' ELSE 'work_mem'", "> ? AND false THEN '%s' ELSE 'work_mem'"),
-            EmptyMethod.ROW_CONDITIONS),
+            EmptyMethod.ROW_CONDITIONS,
+            new EmptyMethod("io/throughline/mapstore/writer/ShardWriter", "requireLease")),
 
     /** Attempts that their clients gave up on overwrite what came after. */
     ROW_GUARD(

@@ -32,6 +32,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.Refusals;
+import io.throughline.mapstore.table.RowGuard;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +46,7 @@ final class QueuedCall {
     /**
      * A fallback whose id the row has forgotten counts as written only if the row has taken a write more than 50 ms after it was sent
      * ({@code Verdict}). Clients of every release judge like that, so an attempt waits this long before a run may overwrite it.
-     * A later put of its own turn needs no wait, because the client that has numbered both recognizes that id in the row.
+     * A later put of the same process needs no wait, because the client that has counted both recognizes that id in the row.
      */
     private static final long OLD_AFTER_MILLIS = 60;
 
@@ -126,10 +127,34 @@ final class QueuedCall {
         if (!isAttempt(call) || earlier == null) {
             return !isAttempt(call) && earlier == null;
         }
-        long id = AttemptEnvelope.idIn(((Data) call.getNewValue()).toByteArray());
-        long now = operation.getNodeEngine().getClusterService().getClusterTime();
-        return Attempt.isLaterInTurn(id, earlier.id())
-                || now - before.operation.getInvocationTime() >= OLD_AFTER_MILLIS;
+        return before.isOld()
+                || staysRecognizable(before, AttemptEnvelope.idIn(((Data) call.getNewValue()).toByteArray()));
+    }
+
+    private boolean isOld() {
+        return operation.getNodeEngine().getClusterService().getClusterTime() - operation.getInvocationTime()
+                >= OLD_AFTER_MILLIS;
+    }
+
+    private long id() {
+        return Objects.requireNonNull(attempt).id();
+    }
+
+    /**
+     * Tells whether the next attempt is of the same process, and the row will have a later id of that process than the one that it forgets
+     * for it. The threads of a process may send their puts slightly out of order.
+     */
+    private static boolean staysRecognizable(QueuedCall before, long nextId) {
+        if (!Attempt.isCountedAfter(nextId, before.id()) && !Attempt.isCountedAfter(before.id(), nextId)) {
+            return false;
+        }
+        long latest = nextId;
+        QueuedCall forgotten = before;
+        for (int kept = 1; kept < RowGuard.OPERATIONS && forgotten != null; kept++) {
+            latest = Attempt.isCountedAfter(forgotten.id(), latest) ? forgotten.id() : latest;
+            forgotten = forgotten.source;
+        }
+        return forgotten == null || Attempt.isCountedAfter(latest, forgotten.id()) || forgotten.isOld();
     }
 
     /** Takes the row's latest value as its input, and gives the row its output. Returns the bytes that it holds until its turn. */

@@ -56,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A processor that waits on another thread holds a partition's queue, so that the calls behind it form a run. */
@@ -412,21 +413,26 @@ class CombiningTest {
         assertThat(grid.combinedWrites()).isEqualTo(before);
     }
 
-    @Test
-    void the_attempts_of_one_turn_share_a_commit_without_a_wait() {
-        List<Put> puts = new ArrayList<>();
-        for (int number = 0; number < 8; number++) {
-            DirectOperation put = direct.map("kv", String.class).put(key, "v" + number);
-            put.takeTurn(number == 0 ? null : puts.get(number - 1).operation());
-            puts.add(new Put(put, put.attempt(TIMEOUT), "v" + number));
-        }
+    /** The digits are the order in which the puts have begun. A run ends before the row would forget an id without keeping a later one. */
+    @ParameterizedTest
+    @CsvSource({"01234567, 7", "10325476, 7", "70123456, 6"})
+    void the_attempts_of_one_process_share_a_commit_without_a_wait(String arrivals, int combined) {
+        List<Put> begun = IntStream.range(0, arrivals.length())
+                .mapToObj(number -> {
+                    DirectOperation put = direct.map("kv", String.class).put(key, "v" + number);
+                    put.takeTurn(null);
+                    return new Put(put, put.attempt(TIMEOUT), "v" + number);
+                })
+                .toList();
+        List<Put> puts =
+                arrivals.chars().mapToObj(digit -> begun.get(digit - '0')).toList();
         double before = grid.combinedWrites();
         sendAsIfJustArrived(puts);
 
         assertThat(answers()).containsOnly("null");
-        assertThat(grid.combinedWrites() - before).isEqualTo(7);
+        assertThat(grid.combinedWrites() - before).isEqualTo(combined);
         assertThat(puts).allMatch(Put::fallBack);
-        assertThat(row(key)).isEqualTo("v7");
+        assertThat(row(key)).isEqualTo(puts.get(puts.size() - 1).value());
     }
 
     private void sendAsIfJustArrived(List<Put> puts) {
