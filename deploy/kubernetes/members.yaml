@@ -104,6 +104,8 @@ spec:
             - java
             # Of the memory below; ./grid size says how much heap the cache needs. The rest: threads, buffers, classes.
             - -XX:MaxRAMPercentage=60
+            # This selects G1. A small pod would get the serial collector, whose pauses can get a member expelled.
+            - -XX:+AlwaysActAsServerClassMachine
             - -XX:+ExitOnOutOfMemoryError
             - -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
             - -Dsun.misc.unsafe.memory.access=allow

@@ -158,7 +158,7 @@ public final class MemberCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        MemberLog.configure(logFormat, name, levels());
+        MemberLog.configureForMember(logFormat, name, levels());
         Optional<RefusalFile> refusal = Optional.ofNullable(stateFile).map(RefusalFile::beside);
         LeaveHook hook = LeaveHook.install();
         try {
@@ -167,16 +167,16 @@ public final class MemberCommand implements Callable<Integer> {
             member.startWatchdog();
             refusal.ifPresent(RefusalFile::delete);
             ExitCode code = member.endedByItself().join();
-            hook.decided();
-            member.close();
+            hook.decided(code);
             complain(
                     code == ExitCode.FENCED
                             ? "fenced: this member was silent or cut off and others have taken its place; start it"
                                     + " again, and it joins with a new identity"
                             : "Hazelcast ended by itself; the log says why");
+            member.close();
             return code.status();
         } catch (MemberStartException e) {
-            hook.decided();
+            hook.decided(e.exitCode());
             refusal.ifPresent(file -> file.write(String.valueOf(e.getMessage())));
             complain(e.getMessage());
             if (verbose) {
@@ -184,7 +184,7 @@ public final class MemberCommand implements Callable<Integer> {
             }
             return e.exitCode().status();
         } catch (RuntimeException | Error e) {
-            hook.decided();
+            hook.decided(ExitCode.UNEXPECTED);
             e.printStackTrace();
             complain("the member failed unexpectedly: " + e);
             return ExitCode.UNEXPECTED.status();
@@ -192,6 +192,7 @@ public final class MemberCommand implements Callable<Integer> {
     }
 
     static void complain(@Nullable String message) {
+        MemberLog.flush();
         System.err.println("grid-member: " + RefusalFile.oneLine(String.valueOf(message)));
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A loopback network between members that can be split, for tests and the torture command. Each member is reached through its own proxy,
@@ -28,6 +29,8 @@ public final class MemberNetwork implements AutoCloseable {
     private final int firstCallingPort;
     private List<Set<Integer>> sides = List.of();
     private boolean heldBack;
+    private long bitsPerSecond;
+    private long wireFreeAt = System.nanoTime();
 
     private MemberNetwork(int firstCallingPort) {
         this.firstCallingPort = firstCallingPort;
@@ -90,6 +93,21 @@ public final class MemberNetwork implements AutoCloseable {
                 flow.dropped = true;
             }
         }
+    }
+
+    /** Lets all connections between members share one wire of this speed. Zero lifts the limit. */
+    public synchronized void limitTo(long bits) {
+        bitsPerSecond = bits;
+    }
+
+    /** Returns the nanoseconds until these bytes have crossed the wire. */
+    private synchronized long bookWire(int bytes) {
+        if (bitsPerSecond == 0) {
+            return 0;
+        }
+        long now = System.nanoTime();
+        wireFreeAt = now + Math.max(0, wireFreeAt - now) + TimeUnit.SECONDS.toNanos(8L * bytes) / bitsPerSecond;
+        return wireFreeAt - now;
     }
 
     /** Tells whether the last split has held back anything that one member sent to another. */
@@ -196,6 +214,7 @@ public final class MemberNetwork implements AutoCloseable {
                         read = source.getInputStream().read(buffer)) {
                     if (from != 0) {
                         awaitConnected(from, number);
+                        TimeUnit.NANOSECONDS.sleep(bookWire(read));
                     }
                     if (!flow.dropped) {
                         sink.getOutputStream().write(buffer, 0, read);

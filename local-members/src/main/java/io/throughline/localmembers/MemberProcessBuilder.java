@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** How a {@link MemberProcess} is started. Not thread-safe. */
@@ -25,7 +26,8 @@ public final class MemberProcessBuilder {
     private List<String> members = List.of();
     private int healthPort;
     private String heap = "512m";
-    private Collector collector = Collector.SERIAL;
+    private @Nullable Collector collector;
+    private @Nullable OutputPipe pipe;
     private final List<String> jvmOptions = new ArrayList<>();
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
@@ -76,7 +78,7 @@ public final class MemberProcessBuilder {
         return this;
     }
 
-    /** Default {@link Collector#SERIAL}. */
+    /** By default, a small heap gets {@link Collector#SERIAL}, and a larger one {@link Collector#G1}. */
     public MemberProcessBuilder collector(Collector garbageCollector) {
         this.collector = garbageCollector;
         return this;
@@ -97,6 +99,12 @@ public final class MemberProcessBuilder {
 
     public MemberProcessBuilder jvmOption(String option) {
         jvmOptions.add(option);
+        return this;
+    }
+
+    /** Sends the member's output to its log through this pipe. The member then needs this JVM for as long as it runs. */
+    public MemberProcessBuilder outputThrough(OutputPipe output) {
+        this.pipe = output;
         return this;
     }
 
@@ -121,10 +129,16 @@ public final class MemberProcessBuilder {
             Files.deleteIfExists(stateFile);
             ProcessBuilder builder = new ProcessBuilder(OwnSession.of(command(stateFile)))
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                    .redirectOutput(
+                            pipe == null
+                                    ? ProcessBuilder.Redirect.appendTo(log.toFile())
+                                    : ProcessBuilder.Redirect.PIPE);
             builder.environment().putAll(environment);
             Process process = builder.start();
             process.getOutputStream().close();
+            if (pipe != null) {
+                pipe.carry(process, log);
+            }
             return new MemberProcess(name, process, log, stateFile);
         } catch (IOException e) {
             throw new UncheckedIOException("can't start " + name + " in " + directory, e);
@@ -135,7 +149,8 @@ public final class MemberProcessBuilder {
         List<String> options = new ArrayList<>(JvmFlags.member());
         options.add("-Xmx" + heap);
         if (jvmOptions.stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
-            options.add(collector.flag()); // a JVM that is given two doesn't start
+            options.add(Objects.requireNonNullElseGet(collector, () -> Collector.forHeap(heap))
+                    .flag()); // a JVM that is given two doesn't start
         }
         options.addAll(jvmOptions);
         List<String> settings = new ArrayList<>();

@@ -26,6 +26,8 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
         MEMBER,
         /** A member did not hear all others. */
         CUT,
+        /** The members' messages were late. That may hold calls up, and is no reason to lose a member. */
+        SLOW_LINK,
         CLOCK,
         SHARD,
         /** The resilient clients did not reach a shard, but the members did. */
@@ -73,24 +75,31 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
     /** A shard is well while it has its primary and one standby, whatever becomes of its change feed. */
     private static List<Type> types(FaultName fault) {
         return switch (fault) {
-            case KILL_MEMBER, KILL_LOCKED, STALL_MEMBER, STALL_BRIEFLY, STALL_MACHINE, PROMOTE_STALLED ->
-                List.of(Type.MEMBER);
+            case KILL_MEMBER,
+                    KILL_LOCKED,
+                    STALL_MEMBER,
+                    STALL_BRIEFLY,
+                    STALL_MACHINE,
+                    PROMOTE_STALLED,
+                    PAUSE_HANDOVER -> List.of(Type.MEMBER);
             case REPLACE_WRITER -> List.of(Type.MEMBER, Type.SLOW_SHARD);
             case RESTART_ALL, LOSE_ANSWER -> List.of(Type.MEMBER, Type.SHARD);
             case CUT_NETWORK, CUT_LINK -> List.of(Type.CUT);
             case CLOCK -> List.of(Type.CLOCK);
             case KILL_PRIMARY, STALL_PRIMARY, SILENCE_PRIMARY, REVIVE_PRIMARY, KILL_AHEAD, FILL_DISK, RESTORE_SHARD ->
                 List.of(Type.SHARD);
+            case SLOW_LINK -> List.of(Type.SLOW_LINK);
             case HOLD_BYTES -> List.of(Type.LINK);
             case LOCK_KEYS -> List.of(Type.LOCK);
-            case KILL_STANDBY, PAUSE_REPLAY, CUT_FEED, DISABLE_TRIGGERS, DROP_TRIGGERS, LATE_CONNECTION -> List.of();
+            case KILL_STANDBY, PAUSE_REPLAY, CUT_FEED, DISABLE_TRIGGERS, DROP_TRIGGERS, LATE_CONNECTION, BLOCK_LOG ->
+                List.of();
         };
     }
 
     /** A fault that has failed halfway does not say whom it had struck by then. */
     private static Set<String> names(Type type, Fault fault) {
         Pattern name = switch (type) {
-            case MEMBER, CUT, CLOCK -> MEMBER_NAME;
+            case MEMBER, CUT, SLOW_LINK, CLOCK -> MEMBER_NAME;
             case SHARD, LINK, SLOW_SHARD -> SHARD_NAME;
             case LOCK -> KEY_NAME;
         };

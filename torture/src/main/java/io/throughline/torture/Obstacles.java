@@ -3,6 +3,8 @@ package io.throughline.torture;
 import io.throughline.torture.grid.FakeClocks;
 import io.throughline.torture.grid.SmallDisk;
 import io.throughline.torture.nemesis.FaultName;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** What stands in a fault's way on this machine. */
@@ -37,7 +39,11 @@ final class Obstacles {
                     LATE_CONNECTION,
                     LOSE_ANSWER,
                     REVIVE_PRIMARY,
+                    SLOW_LINK,
+                    PAUSE_HANDOVER,
                     PAUSE_REPLAY -> Optional.empty();
+            case BLOCK_LOG ->
+                Files.isDirectory(Path.of("/proc/self/fd")) ? Optional.empty() : Optional.of("it needs Linux's /proc");
             case FILL_DISK -> SmallDisk.obstacle();
             case CLOCK ->
                 FakeClocks.installed().isPresent()

@@ -111,10 +111,12 @@ record TorturePlan(
         return new TortureNeeds(
                 faults.contains(FaultName.CUT_NETWORK)
                         || faults.contains(FaultName.CUT_LINK)
+                        || faults.contains(FaultName.SLOW_LINK)
                         || faults.contains(FaultName.PROMOTE_STALLED),
                 faults.contains(FaultName.HOLD_BYTES),
                 faults.contains(FaultName.FILL_DISK),
                 faults.contains(FaultName.CLOCK),
+                faults.contains(FaultName.BLOCK_LOG),
                 readFrom(),
                 ttl,
                 formats,

@@ -148,6 +148,7 @@ final class Troubles {
                 case SHARD -> addIfThere(key.shardUnwell, harm, onShards, MARGIN);
                 case LINK -> addIfThere(key.linkHeld, harm, onShards, MARGIN);
                 case SLOW_SHARD -> addIfThere(key.shardSlow, harm, onShards, 0);
+                case SLOW_LINK -> addWhileThere(key.ownerStruck, harm, onMembers);
                 case LOCK -> {}
             }
         }

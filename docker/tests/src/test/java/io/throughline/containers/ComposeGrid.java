@@ -127,15 +127,6 @@ final class ComposeGrid implements AutoCloseable {
         return client.getCluster().getMembers().size();
     }
 
-    /**
-     * Hazelcast's client keeps its connection to a removed member, and sends it calls until the next partition table arrives. Meanwhile,
-     * that member's partitions show no owner.
-     */
-    boolean seesAnOwnerOfEachPartition() {
-        return client.getPartitionService().getPartitions().stream()
-                .allMatch(partition -> partition.getOwner() != null);
-    }
-
     List<Node> members() {
         return members;
     }

@@ -63,9 +63,9 @@ class LostMemberIT {
         grid.members().forEach(each -> await().atMost(BACK_WITHIN).until(() -> each.answers(9701, "/health/ready")));
     }
 
-    /** Whatever its key, no put fails that begins after the other two have taken over the partitions of the third. */
+    /** Whatever its key, no put fails that begins after the client has learned that the third is removed. */
     private Traffic twoGoOn() {
-        await().atMost(REPLACED_WITHIN).until(() -> grid.membersSeen() == 2 && grid.seesAnOwnerOfEachPartition());
+        await().atMost(REPLACED_WITHIN).until(() -> grid.membersSeen() == 2);
         Traffic afterwards = Traffic.on(grid);
         try (afterwards) {
             afterwards.awaitAcknowledged(300);

@@ -345,8 +345,12 @@ public final class RunningMembers {
                 .toList();
     }
 
-    /** One after the other, so that each hands over to those that stay. */
+    /** One after the other, so that each hands over to those that stay. If a member is missing, the first one would wait for it, so all go at once. */
     void stopAll() {
+        if (!all().stream().allMatch(member -> member.isAlive() && member.hasJoined() && !member.isPaused())) {
+            all().forEach(MemberProcess::resume);
+            all().forEach(MemberProcess::terminate);
+        }
         spare().ifPresent(MemberProcess::close);
         all().forEach(MemberProcess::close);
         otherPorts.close();

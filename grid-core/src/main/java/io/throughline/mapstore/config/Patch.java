@@ -232,7 +232,7 @@ public enum Patch {
     PROMPT_MIGRATIONS(
             Kind.SPEED_UP,
             LackedBy.BOTH,
-            "Announces each finished migration at once, and promotes the backups of a lost member without a pause.",
+            "Announces each finished migration at once, promotes the backups of a lost member without a pause, and keeps clients from calling that member meanwhile.",
             "Migrations are announced in groups of ten, so migrating partitions stand still for longer. A promotion can wait 3 s."),
     HEAP_LIMITS(
             Kind.FEATURE,

@@ -15,6 +15,12 @@ public final class JvmFlags {
      */
     public static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4";
 
+    /**
+     * A member with a larger heap needs a concurrent collector. Entries fill up to 40 % of a heap, and the serial collector takes about
+     * 4 ms for each MiB of small ones on a slow core. That makes 1 s here, which is half of the silence for which a member is expelled.
+     */
+    public static final long LARGEST_SERIAL_HEAP = 640L << 20;
+
     private static final List<String> ACCESS = List.of(
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",

@@ -4,10 +4,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,8 @@ public final class MemberLog {
             "com.zaxxer.hikari", Level.WARN,
             "org.flywaydb", Level.WARN);
 
+    private static volatile @Nullable BackgroundAppender background;
+
     private MemberLog() {}
 
     /**
@@ -35,6 +40,22 @@ public final class MemberLog {
      * @param levels of loggers; {@code ROOT} is the rest
      */
     public static void configure(LogFormat format, String member, Map<String, Level> levels) {
+        configure(format, member, levels, UnaryOperator.identity());
+    }
+
+    /** As {@link #configure}, but no thread waits for the output. The process must call {@link #end} before it ends. */
+    public static void configureForMember(LogFormat format, String member, Map<String, Level> levels) {
+        configure(format, member, levels, console -> {
+            BackgroundAppender lines = new BackgroundAppender(console);
+            lines.setContext(console.getContext());
+            lines.start();
+            background = lines;
+            return lines;
+        });
+    }
+
+    private static void configure(
+            LogFormat format, String member, Map<String, Level> levels, UnaryOperator<Appender<ILoggingEvent>> before) {
         if (System.getProperty("logback.configurationFile") != null) {
             return;
         }
@@ -45,7 +66,7 @@ public final class MemberLog {
         console.setEncoder(encoder(format, member, context));
         console.start();
         ThrottlingAppender throttled =
-                new ThrottlingAppender(console, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                new ThrottlingAppender(before.apply(console), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         throttled.setContext(context);
         throttled.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(throttled);
@@ -54,9 +75,18 @@ public final class MemberLog {
         levels.forEach((logger, level) -> context.getLogger(logger).setLevel(level));
     }
 
+    /** Waits briefly for the lines that are not written yet, so that a message on standard error comes after them. */
+    public static void flush() {
+        BackgroundAppender lines = background;
+        if (lines != null) {
+            lines.flush();
+        }
+    }
+
     /** Writes what was held back, before the process ends; nothing is logged any more. */
     public static void end() {
         ((LoggerContext) LoggerFactory.getILoggerFactory()).stop();
+        flush();
     }
 
     private static Encoder<ILoggingEvent> encoder(LogFormat format, String member, LoggerContext context) {

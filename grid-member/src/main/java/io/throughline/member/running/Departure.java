@@ -7,6 +7,7 @@ import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,8 @@ import org.slf4j.LoggerFactory;
  * connections at once. A client that has not yet learned the new owners loses the answers to its latest requests, and cannot know whether
  * they were stored. So the member first becomes a lite member, which owns no partitions and forwards requests. It shuts down when every
  * client has the new partition table and all forwarded requests have been answered.
+ *
+ * <p>A member does not leave while the others need it for their majority. It waits for the missing one, as long as a handover may take.
  */
 final class Departure {
 
@@ -31,10 +34,12 @@ final class Departure {
     private static final Duration LOOK = Duration.ofMillis(5);
 
     private final HazelcastInstance hazelcast;
+    private final MemberLease lease;
     private final Duration within;
 
     Departure(HazelcastInstance hazelcast) {
         this.hazelcast = hazelcast;
+        this.lease = MemberLease.of(hazelcast);
         this.within = within(hazelcast.getConfig());
     }
 
@@ -57,8 +62,21 @@ final class Departure {
 
     /** False if it took longer than allowed, and so may have left without handing all over. */
     boolean go() {
+        lease.announceLeaving();
+        Deadline patience = Deadline.after(within);
+        awaitMajority(patience);
+        if (lease.hang().isPresent()) {
+            return false; // A handover would need the thread that hangs.
+        }
         long start = System.nanoTime();
-        if (handOver()) {
+        boolean isLite = handOver();
+        // Hazelcast cannot call a handover off, and may have removed another member meanwhile.
+        if (isNeeded() && !patience.hasPassed() && (!isLite || voteAgain())) {
+            isLite = false;
+            awaitMajority(patience);
+            start = System.nanoTime();
+        }
+        if (isLite) {
             pause(UNTIL_CLIENTS_KNOW);
             awaitAnswers();
             pause(UNTIL_SENT);
@@ -68,6 +86,39 @@ final class Departure {
         hazelcast.shutdown();
         // Hazelcast doesn't say whether it handed all over: it gives up, in silence, when its time is over.
         return Duration.ofNanos(System.nanoTime() - start).compareTo(within) < 0;
+    }
+
+    private boolean isNeeded() {
+        return lease.isNeededForMajority()
+                && lease.hang().isEmpty()
+                && hazelcast.getLifecycleService().isRunning();
+    }
+
+    private void awaitMajority(Deadline patience) {
+        if (!isNeeded()) {
+            return;
+        }
+        log.warn(
+                "This member waits with leaving, because another member is silent or lost, and the rest would have no majority."
+                        + " To stop the whole grid at once, ask the other members to leave too.");
+        while (isNeeded()) {
+            if (patience.hasPassed()) {
+                log.warn("This member leaves after {} s, although the rest will have no majority.", within.toSeconds());
+                return;
+            }
+            pause(LOOK);
+        }
+    }
+
+    /** A lite member does not count towards a majority. This gets it no partitions, and it cannot be demoted twice (5.7.0, {@code MigrationManagerImpl}). */
+    private boolean voteAgain() {
+        try {
+            hazelcast.getCluster().promoteLocalLiteMember();
+            return true;
+        } catch (RuntimeException e) {
+            log.warn("This member has left too far to wait, so the rest will have no majority: {}", e.getMessage());
+            return false;
+        }
     }
 
     /** False where there is no one to hand over to, or it took too long. */

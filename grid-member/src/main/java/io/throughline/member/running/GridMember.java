@@ -122,6 +122,8 @@ public final class GridMember {
             }
             MaxSilence.shortenUnlessSet(config);
             HazelcastInstance hazelcast = grid.join(config);
+            CollectorFit.faultOf(config)
+                    .ifPresent(fault -> log.warn("This member's collector does not fit its heap, because {}", fault));
             var socket = hazelcast.getCluster().getLocalMember().getAddress();
             String address = socket.getHost() + ":" + socket.getPort();
             Probe<List<ShardHealth>> shards = health.watch(hazelcast, grid, address);
@@ -186,7 +188,9 @@ public final class GridMember {
                 "Leaving: handing partitions over, for {} s at most",
                 departure.within().toSeconds());
         boolean inOrder = departure.go();
-        close();
+        if (inOrder) {
+            close();
+        }
         log.info("Left in {}", inOrder ? "order" : "haste");
         return inOrder ? ExitCode.LEFT_IN_ORDER : ExitCode.LEFT_IN_HASTE;
     }

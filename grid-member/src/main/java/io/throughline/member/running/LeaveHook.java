@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaveHook implements Runnable {
 
+    /** The last words may never be written, because standard output and standard error can be a full pipe. */
+    private static final Duration FOR_LAST_WORDS = Duration.ofSeconds(5);
+
     private final AtomicReference<@Nullable GridMember> serving = new AtomicReference<>();
     private volatile boolean decided;
 
@@ -27,9 +30,10 @@ public final class LeaveHook implements Runnable {
         serving.set(member);
     }
 
-    /** The process is about to end with an exit code of its own. */
-    public void decided() {
+    /** The process is about to end with an exit code of its own. It does so soon, even if it hangs on the way. */
+    public void decided(ExitCode code) {
         decided = true;
+        haltAfter(FOR_LAST_WORDS, code);
     }
 
     @Override
@@ -39,6 +43,7 @@ public final class LeaveHook implements Runnable {
             return;
         }
         if (isExitCalled()) {
+            haltAfter(FOR_LAST_WORDS, ExitCode.UNEXPECTED);
             System.err.println(
                     "grid-member: a class in this member has called System.exit; check the jars in member-jars");
             end(ExitCode.UNEXPECTED);
@@ -50,7 +55,7 @@ public final class LeaveHook implements Runnable {
             end(ExitCode.LEFT_IN_ORDER);
             return;
         }
-        endAfter(member.leaveBound());
+        after(member.leaveBound(), () -> end(ExitCode.LEFT_IN_HASTE));
         end(member.leave());
     }
 
@@ -62,11 +67,15 @@ public final class LeaveHook implements Runnable {
                         && frame.getMethodName().equals("exit"));
     }
 
-    private static void endAfter(Duration bound) {
+    private static void haltAfter(Duration bound, ExitCode code) {
+        after(bound, () -> Runtime.getRuntime().halt(code.status()));
+    }
+
+    private static void after(Duration bound, Runnable ending) {
         Daemons.start("leave-bound", () -> {
             try {
                 Thread.sleep(bound.toMillis());
-                end(ExitCode.LEFT_IN_HASTE);
+                ending.run();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -74,6 +83,7 @@ public final class LeaveHook implements Runnable {
     }
 
     private static void end(ExitCode code) {
+        haltAfter(FOR_LAST_WORDS, code);
         MemberLog.end();
         System.out.flush();
         Runtime.getRuntime().halt(code.status());

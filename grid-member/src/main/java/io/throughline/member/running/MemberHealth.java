@@ -11,6 +11,7 @@ import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.mapstore.internal.RoutesSource;
@@ -72,6 +73,7 @@ final class MemberHealth implements AutoCloseable {
     private volatile Phase phase = Phase.STARTING;
     private final Events events = new Events(Clock.systemUTC());
     private volatile String member = "";
+    private volatile Supplier<Optional<String>> hang = Optional::empty;
     private volatile Runnable beforeScrape = () -> {};
     private volatile BiFunction<URI, Caller, Page> console = (uri, caller) -> ConsolePages.notJoined();
     private volatile @Nullable Console open;
@@ -99,7 +101,7 @@ final class MemberHealth implements AutoCloseable {
                 () -> phase == Phase.ENDED ? Optional.empty() : security.get(),
                 Map.of(
                         "/health/live",
-                        () -> bare("live", phase != Phase.ENDED),
+                        () -> bare("live", whyNotLive().isEmpty()),
                         "/health/ready",
                         () -> bare("ready", readiness().ready())));
     }
@@ -130,6 +132,7 @@ final class MemberHealth implements AutoCloseable {
 
     /** Readiness depends on the grid from now on, too; whoever calls this {@linkplain #enter enters} the phase afterwards. */
     Probe<List<ShardHealth>> watch(HazelcastInstance hazelcast, Throughline grid, String address) {
+        hang = MemberLease.of(hazelcast)::hang;
         RoutesSource routes = RoutesSource.of(hazelcast);
         Probe<Boolean> safe = new Probe<>(
                 "partitions",
@@ -191,7 +194,9 @@ final class MemberHealth implements AutoCloseable {
         checks.add(() -> patches(grid.patches()));
         checks.add(() -> initialLoads(MonitorView.initialLoads(grid)));
         checks.add(() -> changeFeeds(MonitorView.changeFeeds(grid)));
-        List<Check> flags = jvm(JvmFlags.missing());
+        List<Check> flags =
+                jvm(Stream.concat(JvmFlags.missing().stream(), CollectorFit.faultOf(hazelcast.getConfig()).stream())
+                        .toList());
         checks.add(() -> flags);
         MemberSecurity.of(hazelcast).ifPresent(logins -> {
             checks.add(() -> List.of(
@@ -339,14 +344,19 @@ final class MemberHealth implements AutoCloseable {
     }
 
     private Check joined() {
-        return Check.of("joined", phase.notJoined());
+        return Check.of("joined", hang.get().orElse(phase.notJoined()));
+    }
+
+    private Optional<String> whyNotLive() {
+        return phase == Phase.ENDED ? Optional.of(phase.notJoined()) : hang.get();
     }
 
     private Page live() {
-        boolean alive = phase != Phase.ENDED;
-        return Page.json(
-                alive ? 200 : 503,
-                Map.of("live", alive, "name", name, "phase", phase.name().toLowerCase(Locale.ROOT)));
+        Optional<String> fault = whyNotLive();
+        Map<String, Object> answer = new HashMap<>(Map.of(
+                "live", fault.isEmpty(), "name", name, "phase", phase.name().toLowerCase(Locale.ROOT)));
+        fault.ifPresent(reason -> answer.put("reason", reason));
+        return Page.json(fault.isEmpty() ? 200 : 503, answer);
     }
 
     private Page ready() {

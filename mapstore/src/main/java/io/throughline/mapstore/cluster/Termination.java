@@ -1,6 +1,7 @@
 package io.throughline.mapstore.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.mapstore.common.Daemons;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class Termination {
 
     private static final Logger log = LoggerFactory.getLogger(Termination.class);
+    private static final long LOG_PATIENCE_MILLIS = 1_000;
 
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean begun = new AtomicBoolean();
@@ -38,7 +40,13 @@ public final class Termination {
     private void terminate(HazelcastInstance member, String cause) {
         String reason = "this member " + cause + ": it was silent or cut off, and others have taken its place. What it"
                 + " holds is worthless; start it again, and it joins with a new identity";
-        log.error("{}", reason);
+        try {
+            // An application's log may be blocked, which must not keep the member alive.
+            Daemons.start("throughline-fenced-log", () -> log.error("{}", reason))
+                    .join(LOG_PATIENCE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         listeners.forEach(listener -> listener.accept(reason));
         member.getLifecycleService().terminate();
     }

@@ -42,6 +42,7 @@ import io.throughline.mapstore.hazelcast.speedup.PromptPromotions;
 import io.throughline.mapstore.hazelcast.speedup.WriteCoalescer;
 import io.throughline.mapstore.hazelcast.transport.JoinAttempts;
 import io.throughline.mapstore.hazelcast.transport.Transport;
+import io.throughline.mapstore.hazelcast.view.InterimOwners;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -59,7 +60,8 @@ import org.jspecify.annotations.Nullable;
  * properly, and this class uses them for every connection to another member.
  *
  * <p>The others are {@link MemberLease}, {@link ForgottenMaster},
- * {@link HeldBackups}, {@link BatchReceiver}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
+ * {@link HeldBackups}, {@link BatchReceiver}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas},
+ * {@link InterimOwners} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -127,7 +129,12 @@ public final class PatchedNode extends DefaultNodeContext {
             this.lease = new MemberLease(node);
             this.locks = new StoredSubsystem(node.hazelcastInstance);
             states.install(HeldBackups::link, Patch.MIGRATION_BACKUPS);
-            this.announcesMigrations = states.install(PromptMigrations::link, Patch.PROMPT_MIGRATIONS);
+            this.announcesMigrations = states.install(
+                    () -> {
+                        PromptMigrations.link();
+                        InterimOwners.link();
+                    },
+                    Patch.PROMPT_MIGRATIONS);
         }
 
         @Override
@@ -146,8 +153,21 @@ public final class PatchedNode extends DefaultNodeContext {
         public void beforeShutdown(boolean terminate) {
             super.beforeShutdown(terminate);
             if (!terminate) {
+                lease.announceLeaving();
                 locks.close();
             }
+        }
+
+        /** A hung member that has been expelled finds itself alone. Its clients would then forget the members that serve. */
+        @Override
+        public void onMemberListChange() {
+            if (lease.hang().isPresent()) {
+                return;
+            }
+            if (announcesMigrations && lease.isHeld()) {
+                InterimOwners.announce(node);
+            }
+            super.onMemberListChange();
         }
 
         @Override

@@ -314,6 +314,7 @@ public final class Patches implements AutoCloseable {
         if (engine.getServiceOrNull(MemberLease.SERVICE_NAME) == null) {
             return; // Only PatchedNode's connections carry beats.
         }
+        MemberLease.of(engine).watchThreads(() -> closed);
         if (config.majority() == 1) {
             states.mark(State.NOT_NEEDED, "a grid of one member replaces nobody", Patch.MEMBER_LEASE);
         } else if (hasRecordStores && states.status(Patch.EXCUSED_BACKUPS).state() == State.ACTIVE) {

@@ -9,6 +9,7 @@ import io.throughline.cli.running.RunningGrid;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.OutputPipe;
 import io.throughline.localpostgres.FailoverWatch;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Progress;
@@ -155,6 +156,11 @@ public final class TortureGrid implements AutoCloseable {
     /** Empty where none was asked for. */
     public Optional<MemberNetwork> network() {
         return site.network();
+    }
+
+    /** @param number of the member, from 1 */
+    public OutputPipe outputOf(int number) {
+        return site.outputOf(number);
     }
 
     public Optional<SmallDisks> disks() {

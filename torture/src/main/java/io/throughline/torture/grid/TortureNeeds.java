@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param links between the resilient clients and the shards, that can hold bytes back
  * @param disks small ones of their own beneath a shard's nodes
  * @param clocks of members, that can be set
+ * @param logs of members, that can be blocked
  * @param readFrom whom its members ask after a miss
  * @param ttl the time to live of its map
  * @param formats of its map
@@ -22,6 +23,7 @@ public record TortureNeeds(
         boolean links,
         boolean disks,
         boolean clocks,
+        boolean logs,
         ReadFrom readFrom,
         Duration ttl,
         Formats formats,

@@ -4,6 +4,7 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.MemberSite;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.localmembers.OutputPipe;
 import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.config.LocksMap;
 import io.throughline.member.config.HazelcastYaml;
@@ -14,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
               hot: {%1$s}
               hot_plain: {%1$s, semantics: plain}
               destroyed: {%1$s%5$s}
+              large: {value-format: binary, semantics: plain}
               "cart*": {%1$s, schema: carts%5$s}
               %6$s
             read: {from: %2$s}
@@ -51,6 +55,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
     private final TortureNeeds needs;
     private final @Nullable FakeClocks clocks;
     private final int embeddedPort = PortClaims.untilExit(1).get(0);
+    private final Map<Integer, OutputPipe> outputs = new ConcurrentHashMap<>();
     private @Nullable MemberNetwork network;
 
     TortureSite(GridDirectory directory, TortureNeeds needs) {
@@ -120,6 +125,13 @@ final class TortureSite implements MemberSite, AutoCloseable {
     public void furnish(int number, MemberProcessBuilder member) {
         jvmOptions(number).forEach(member::jvmOption);
         clocks().ifPresent(fake -> fake.furnish(number, member));
+        if (needs.logs()) {
+            member.outputThrough(outputOf(number));
+        }
+    }
+
+    OutputPipe outputOf(int number) {
+        return outputs.computeIfAbsent(number, first -> new OutputPipe());
     }
 
     /** @param number the embedded one's is one past the others' */

@@ -96,7 +96,11 @@ public enum FaultName {
             "revive-primary",
             1,
             3,
-            "a primary is replaced and then runs again, unaware of it; a new resilient client has it as its first host");
+            "a primary is replaced and then runs again, unaware of it; a new resilient client has it as its first host"),
+    BLOCK_LOG("block-log", 4, 8, "nobody reads a member's output for 4 to 8 s, and it has something to log"),
+    SLOW_LINK("slow-link", 6, 8, "the members share 50 Mbit/s for 6 to 8 s, and a client sets a value of 12 MB"),
+    PAUSE_HANDOVER(
+            "pause-handover", 3, 4, "SIGTERM to a member, and SIGSTOP to another for 3 to 4 s as the handover begins");
 
     private final String text;
     private final double shortestSeconds;

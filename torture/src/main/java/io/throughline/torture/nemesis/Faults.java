@@ -54,6 +54,9 @@ public final class Faults {
             case DISABLE_TRIGGERS -> TriggerFault.disable(torture::shards, torture.owner());
             case DROP_TRIGGERS -> TriggerFault.drop(torture::shards, torture.owner());
             case RESTORE_SHARD -> new RestoreShard(torture);
+            case BLOCK_LOG -> new BlockLog(torture);
+            case SLOW_LINK -> new SlowLink(torture, network(torture));
+            case PAUSE_HANDOVER -> new PauseHandover(grid);
             case RESTART_ALL -> new RestartAll(grid);
             case FILL_DISK ->
                 torture.disks()

@@ -17,14 +17,23 @@ import java.util.UUID;
  * @param suspects the members that the sender has missed for too long
  * @param released the members that the sender has stopped echoing, and whose last echo has run out
  */
-record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<UUID> suspects, Set<UUID> released) {
+record Beat(
+        UUID from,
+        UUID to,
+        long stamp,
+        long echo,
+        boolean expellable,
+        Set<UUID> suspects,
+        Set<UUID> released,
+        Standing standing) {
 
     private static final int UUID_BYTES = 2 * Long.BYTES;
 
-    /** The cluster's time, as the sender has it, follows the beat in the same message. */
+    /** The cluster's time, as the sender has it, follows the beat in the same message. The standing comes last, because 0.5.0 has none. */
+    @SuppressWarnings("EnumOrdinal") // Standing fixes its order.
     byte[] toBytes(long clusterTime) {
         int members = 2 + suspects.size() + released.size();
-        ByteBuffer bytes = ByteBuffer.allocate(members * UUID_BYTES + 3 * Long.BYTES + 1 + 2 * Integer.BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(members * UUID_BYTES + 3 * Long.BYTES + 2 + 2 * Integer.BYTES);
         write(bytes, from);
         write(bytes, to);
         bytes.putLong(stamp).putLong(echo).put((byte) (expellable ? 1 : 0));
@@ -32,14 +41,18 @@ record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<U
             bytes.putInt(set.size());
             set.forEach(member -> write(bytes, member));
         }
-        return bytes.putLong(clusterTime).array();
+        return bytes.putLong(clusterTime).put((byte) standing.ordinal()).array();
     }
 
     private static void write(ByteBuffer bytes, UUID member) {
         bytes.putLong(member.getMostSignificantBits()).putLong(member.getLeastSignificantBits());
     }
 
-    /** @throws BufferUnderflowException if the message is incomplete */
+    /**
+     * Leaves the buffer at the cluster's time.
+     *
+     * @throws BufferUnderflowException if the message is incomplete
+     */
     static Beat of(ByteBuffer bytes) {
         return new Beat(
                 member(bytes),
@@ -48,7 +61,10 @@ record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<U
                 bytes.getLong(),
                 bytes.get() != 0,
                 members(bytes),
-                members(bytes));
+                members(bytes),
+                bytes.remaining() > Long.BYTES
+                        ? Standing.of(bytes.get(bytes.position() + Long.BYTES))
+                        : Standing.SERVING);
     }
 
     private static UUID member(ByteBuffer bytes) {

@@ -18,6 +18,9 @@ import java.util.function.Predicate;
  * that enough others suspect too, or that another has released, and then stops echoing that member. When its last echo has run out, it
  * has <i>released</i> that member.
  *
+ * <p>A beat can wait behind a large message, so {@linkplain #receiveBytes the bytes of one} put a suspicion off too. A member that says
+ * that it is {@linkplain Standing#HUNG hung} is a suspect at once. A leaving member does not count towards the majority that must remain.
+ *
  * <p><b>Invariant.</b> A member is expelled only if so many have released it that the rest cannot give it the lease. So every call that it
  * accepts has arrived before its successors' first write. A member never condemns so many that its list would lose the majority.
  *
@@ -59,6 +62,8 @@ final class Ledger {
         Listed listed;
         Beat last;
         long silentTicks;
+        /** The ticks without a beat, and without the bytes of a large message. */
+        long unheardTicks;
         /** The silent ticks during which this member has heard a majority. At the others, its own network was probably at fault. */
         long missedTicks;
         /** The stamp of the last beat that told the peer that this member is expellable. */
@@ -72,11 +77,25 @@ final class Ledger {
 
         Peer(Listed listed, UUID self) {
             this.listed = listed;
-            this.last = new Beat(listed.id(), self, 0, 0, false, Set.of(), Set.of());
+            this.last = new Beat(listed.id(), self, 0, 0, false, Set.of(), Set.of(), Standing.SERVING);
         }
 
         boolean isFresh() {
             return silentTicks <= FRESH_TICKS;
+        }
+
+        boolean is(Standing standing) {
+            return last.standing() == standing;
+        }
+
+        /** It says nothing of itself if it takes no part in the lease. */
+        boolean serves() {
+            return !listed.beats() || (is(Standing.SERVING) && !condemned && unheardTicks <= FRESH_TICKS);
+        }
+
+        void heard() {
+            unheardTicks = 0;
+            missedTicks = 0;
         }
 
         boolean releases(UUID member, long now) {
@@ -102,6 +121,11 @@ final class Ledger {
     private boolean allBeat = true;
     private boolean echoes;
     private long lastDeparture;
+    private Standing standing = Standing.SERVING;
+
+    /** The voters that have gone without saying so, less those that have joined since. */
+    private int lostVoters;
+
     private long ticksSinceRelease = Integer.MAX_VALUE;
 
     /**
@@ -124,11 +148,39 @@ final class Ledger {
         if (peer != null && !peer.condemned && beat.to().equals(self) && beat.stamp() > peer.last.stamp()) {
             peer.last = beat;
             peer.silentTicks = 0;
-            peer.missedTicks = 0;
+            peer.heard();
             if (!beat.released().isEmpty()) {
                 ticksSinceRelease = 0;
             }
         }
+    }
+
+    /** Notes that a member is sending much, so that its beats may be waiting behind that. */
+    void receiveBytes(UUID member) {
+        Peer peer = peers.get(member);
+        if (peer != null && !peer.condemned) {
+            peer.heard();
+        }
+    }
+
+    /** Sets what this member's next beats say. */
+    void announce(Standing own) {
+        standing = own;
+    }
+
+    /**
+     * Tells whether the others lack a majority without this member only because some are silent, hung or lost. If they have left on
+     * purpose, the whole grid is being stopped, and nobody needs this member.
+     */
+    boolean isNeededForMajority() {
+        int serving = votes(Peer::serves) - ownVote;
+        int staying = votes(peer -> !peer.is(Standing.LEAVING)) - ownVote;
+        return serving < majority && staying + lostVoters >= majority;
+    }
+
+    boolean isHung(UUID member) {
+        Peer peer = peers.get(member);
+        return peer != null && peer.is(Standing.HUNG);
     }
 
     /**
@@ -157,6 +209,12 @@ final class Ledger {
         return peer == null ? 0 : peer.silentTicks;
     }
 
+    /** As {@link #silentTicks}, but the bytes of a large message count too. */
+    long unheardTicks(UUID member) {
+        Peer peer = peers.get(member);
+        return peer == null ? 0 : peer.unheardTicks;
+    }
+
     /** Tells how long ago this member has last released another, or has heard of a release. */
     long ticksSinceRelease() {
         return ticksSinceRelease;
@@ -171,6 +229,7 @@ final class Ledger {
         boolean hearsMajority = votes(Peer::isFresh) >= majority;
         for (Peer peer : peers.values()) {
             peer.silentTicks++;
+            peer.unheardTicks++;
             peer.missedTicks += hearsMajority ? 1 : 0;
         }
         Set<UUID> suspects = new HashSet<>();
@@ -181,7 +240,8 @@ final class Ledger {
         List<Beat> beats = new ArrayList<>();
         peers.forEach((id, peer) -> {
             if (peer.listed.beats() && !peer.condemned) {
-                beats.add(new Beat(self, id, now, echoes ? peer.last.stamp() : 0, allBeat, suspects, released));
+                beats.add(
+                        new Beat(self, id, now, echoes ? peer.last.stamp() : 0, allBeat, suspects, released, standing));
                 peer.toldExpellable = allBeat ? now : peer.toldExpellable;
             }
         });
@@ -191,11 +251,13 @@ final class Ledger {
     private void follow(long now, List<Listed> members) {
         Map<UUID, Peer> listed = new LinkedHashMap<>();
         allBeat = true;
+        int joined = 0;
         for (Listed member : members) {
             allBeat &= member.beats();
             if (member.id().equals(self)) {
                 ownVote = member.votes() ? 1 : 0;
             } else {
+                joined += member.votes() && !peers.containsKey(member.id()) ? 1 : 0;
                 Peer peer = peers.computeIfAbsent(member.id(), id -> new Peer(member, self));
                 peer.listed = member;
                 listed.put(member.id(), peer);
@@ -203,7 +265,11 @@ final class Ledger {
         }
         int departed = votes(peer -> !listed.containsKey(peer.listed.id())) - ownVote;
         lastDeparture = departed > 0 ? now : lastDeparture;
+        int lost = votes(peer -> !listed.containsKey(peer.listed.id()) && !peer.is(Standing.LEAVING)) - ownVote;
         peers = listed;
+        // A member beyond the configured size need not come back.
+        int vacant = 2 * majority - 1 - votes(any -> true);
+        lostVoters = Math.max(0, Math.min(vacant, lostVoters + lost - joined));
         for (Peer peer : peers.values()) {
             // A peer that is still in touch a whole lease later is taken to have the new list.
             peer.departedVoters = peer.last.echo() > lastDeparture + length ? 0 : peer.departedVoters + departed;
@@ -227,13 +293,14 @@ final class Ledger {
             // A cluster can be larger than the configured size, of which the majority is taken.
             int enough = Math.max(majority, voters + peer.departedVoters - majority + 1);
             boolean guilty = releasedByOthers.contains(id);
-            if (allBeat && peer.last.expellable() && peer.missedTicks > peer.listed.patience()) {
+            if (allBeat
+                    && peer.last.expellable()
+                    && (peer.missedTicks > peer.listed.patience() || peer.is(Standing.HUNG))) {
                 suspects.add(id);
                 guilty |=
                         votes(other -> other.isFresh() && other.last.suspects().contains(id)) >= enough;
             }
-            peer.condemned |= guilty
-                    && votes(other -> !other.condemned && !other.listed.id().equals(id)) >= majority;
+            peer.condemned |= guilty && remainingWithout(peer, releasedByOthers.contains(id)) >= majority;
             if (peer.condemned && peer.silentTicks > peer.listed.patience()) {
                 peer.releasedTicks++;
                 if (peer.releasedTicks <= RELEASE_TICKS) {
@@ -247,6 +314,16 @@ final class Ledger {
             }
         });
         return expel;
+    }
+
+    /**
+     * Leaving members count only if the expulsion cannot wait, and they then wait themselves. That holds for a hung peer, which Hazelcast
+     * would never remove, and for one that another member has released and so no longer echoes.
+     */
+    private int remainingWithout(Peer peer, boolean released) {
+        boolean urgent = released || peer.is(Standing.HUNG);
+        int remaining = votes(other -> other != peer && !other.condemned && (urgent || !other.is(Standing.LEAVING)));
+        return standing == Standing.LEAVING && !urgent ? remaining - ownVote : remaining;
     }
 
     /** Counts this member too. */

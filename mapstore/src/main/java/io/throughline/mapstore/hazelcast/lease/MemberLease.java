@@ -1,6 +1,7 @@
 package io.throughline.mapstore.hazelcast.lease;
 
 import com.hazelcast.cluster.Member;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeState;
@@ -10,14 +11,19 @@ import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.lease.Ledger.Listed;
 import io.throughline.mapstore.hazelcast.lease.Ledger.Orders;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -48,17 +54,31 @@ public final class MemberLease {
     /** By then, an expelled member's partitions have been promoted, or their entries have expired. */
     private static final Duration AFTER_EXPULSION = Duration.ofSeconds(30);
 
+    /** In a tick, this is 1.3 Mbit/s. Heartbeats and the other small talk of a member that has stopped beating stay far below it. */
+    private static final long MANY_BYTES = 16 << 10;
+
     private static final Logger log = LoggerFactory.getLogger(MemberLease.class);
 
     private final Node node;
     private final LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis);
     private final ClusterTime clusterTime = new ClusterTime();
+    private final HungThreads threads = new HungThreads();
+    private volatile boolean leaving;
+    private volatile @Nullable SteadyFailureDetector detector;
+
+    /** Only the ticks use this. */
+    private Map<UUID, Long> bytesRead = Map.of();
+
     private volatile long heldUntil = Long.MAX_VALUE;
     private @Nullable Ledger ledger;
     private @Nullable Deadline renewal;
 
     public MemberLease(Node node) {
         this.node = node;
+    }
+
+    public static MemberLease of(HazelcastInstance member) {
+        return of(MemberInternals.of(member).engine());
     }
 
     /** A stock member gets a lease that is never started. */
@@ -76,8 +96,12 @@ public final class MemberLease {
     public void start(int majority, BooleanSupplier closed) throws ReflectiveOperationException {
         long length = MaxSilence.leaseMillis(node.getConfig());
         NodeHooks.replaceSplitBrainProtection(node.getNodeEngine(), new LeaseGate(node.getNodeEngine(), this));
-        NodeHooks.wrapFailureDetector(
-                node, detector -> new SteadyFailureDetector(detector, node.getClusterService()::getClusterTime));
+        NodeHooks.wrapFailureDetector(node, hazelcasts -> {
+            SteadyFailureDetector steady =
+                    new SteadyFailureDetector(hazelcasts, node.getClusterService()::getClusterTime);
+            detector = steady;
+            return steady;
+        });
         node.getLocalMember()
                 .setAttribute(
                         ATTRIBUTE, Long.toString(MaxSilence.of(node.getConfig()).toMillis()));
@@ -93,6 +117,26 @@ public final class MemberLease {
                 }
             }
         });
+    }
+
+    /** Looks for a partition thread that hangs. A member without a lease does that too, because its supervisor can replace it. */
+    public void watchThreads(BooleanSupplier closed) {
+        threads.watch(node, closed);
+    }
+
+    /** Says why this member asks to be replaced, if it does. */
+    public Optional<String> hang() {
+        return threads.hang();
+    }
+
+    /** Tells the others not to count on this member for their majority. It cannot be taken back. */
+    public void announceLeaving() {
+        leaving = true;
+    }
+
+    /** Tells whether this member's leaving would take the majority away from members that mean to stay. */
+    public synchronized boolean isNeededForMajority() {
+        return ledger != null && ledger.isNeededForMajority();
     }
 
     public boolean isHeld() {
@@ -129,7 +173,7 @@ public final class MemberLease {
     public synchronized long countHeard(Collection<Member> members, Duration tolerance) {
         long ticks = ticksOf(tolerance.toMillis());
         return members.stream()
-                .filter(member -> ledger == null || ledger.silentTicks(member.getUuid()) < ticks)
+                .filter(member -> ledger == null || ledger.unheardTicks(member.getUuid()) < ticks)
                 .count();
     }
 
@@ -193,11 +237,14 @@ public final class MemberLease {
         if (members.isEmpty() || !node.getClusterService().isJoined()) {
             return;
         }
+        List<UUID> sending = sendersOfMuch();
         Orders orders;
         synchronized (this) {
             // A merge gives the member a new UUID.
             Ledger current = ledger != null && ledger.self().equals(self) ? ledger : new Ledger(self, majority, length);
             ledger = current;
+            sending.forEach(current::receiveBytes);
+            current.announce(standing());
             orders = current.tick(clock.millis(), members);
             renew(current);
         }
@@ -212,6 +259,32 @@ public final class MemberLease {
                 .forEach(id -> node.getNodeEngine()
                         .getExecutionService()
                         .execute(ExecutionService.SYSTEM_EXECUTOR, () -> expel(id)));
+    }
+
+    private Standing standing() {
+        if (hang().isPresent()) {
+            return Standing.HUNG;
+        }
+        return leaving ? Standing.LEAVING : Standing.SERVING;
+    }
+
+    /**
+     * Returns the members from which many bytes have arrived since the last tick. An urgent packet overtakes a connection's queue, but not a
+     * packet that has begun (5.7.0, {@code PacketEncoder}). Hazelcast's heartbeats wait there too, so its failure detector is told as well.
+     */
+    private List<UUID> sendersOfMuch() {
+        List<UUID> senders = new ArrayList<>();
+        Map<UUID, Long> totals = new HashMap<>();
+        for (Member member : node.getClusterService().getMembers()) {
+            long total = new MemberSockets(node).bytesReadFrom(member);
+            totals.put(member.getUuid(), total);
+            if (total - bytesRead.getOrDefault(member.getUuid(), total) >= MANY_BYTES) {
+                senders.add(member.getUuid());
+                Objects.requireNonNull(detector).heard(member);
+            }
+        }
+        bytesRead = totals;
+        return senders;
     }
 
     private static Listed listed(Member member) {
@@ -244,9 +317,16 @@ public final class MemberLease {
     private void expel(UUID id) {
         Member member = node.getClusterService().getMember(id);
         if (member != null) {
-            String reason = "it was silent for longer than its " + MaxSilence.PROPERTY + ", and its lease is over";
+            String fault = isHung(id)
+                    ? "one of its partition threads hangs"
+                    : "it was silent for longer than its " + MaxSilence.PROPERTY;
+            String reason = fault + ", and its lease is over";
             log.warn("The member {} is expelled, because {}.", member.getAddress(), reason);
             node.getClusterService().suspectMember(member, reason, true);
         }
+    }
+
+    private synchronized boolean isHung(UUID id) {
+        return ledger != null && ledger.isHung(id);
     }
 }

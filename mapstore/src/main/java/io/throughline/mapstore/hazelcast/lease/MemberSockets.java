@@ -67,6 +67,11 @@ public final class MemberSockets {
         });
     }
 
+    /** The sum falls when a connection closes. */
+    long bytesReadFrom(Member member) {
+        return channelsTo(member).mapToLong(Channel::bytesRead).sum();
+    }
+
     private Stream<Channel> channelsTo(Member member) {
         return node
                 .getServer()

@@ -24,6 +24,10 @@ final class SteadyFailureDetector implements ClusterFailureDetector {
 
     @Override
     public void heartbeat(Member member, long timestamp) {
+        heard(member);
+    }
+
+    void heard(Member member) {
         detector.heartbeat(member, steadyMillis());
     }
 

@@ -51,6 +51,111 @@ class LedgerTest {
     }
 
     @Test
+    void a_member_whose_bytes_arrive_is_expelled_only_when_they_end() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.sendMuch(1, LONG);
+        assertAllRecover(cluster);
+
+        cluster.pause(1, 2 * LONG);
+        cluster.sendMuch(1, LONG);
+        cluster.run(LONG);
+        assertThat(cluster.expelled()).isEmpty();
+        assertExpelsSoon(cluster, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_member_that_hangs_is_expelled_although_it_beats_and_even_beside_a_leaving_one(int hung) {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.announce(2, hung == 0 ? Standing.SERVING : Standing.LEAVING);
+        cluster.announce(hung, Standing.HUNG);
+
+        assertExpelsSoon(cluster, hung);
+    }
+
+    @Test
+    void a_hang_of_all_members_leaves_a_majority_with_its_lease() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.listed().forEach(member -> cluster.announce(member, Standing.HUNG));
+        cluster.run(AFTER_PARDON);
+
+        assertThat(cluster.listed()).hasSize(2);
+        assertThat(cluster.listedWithoutLease()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_leaving_member_lets_nobody_be_expelled_whom_the_rest_needs_and_waits_for_it(int leaving) {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.announce(leaving, Standing.LEAVING);
+        assertThat(cluster.isNeeded(leaving)).isFalse();
+        cluster.pause(2, LONG);
+        cluster.run(SOON);
+        assertThat(cluster.isNeeded(leaving)).isTrue();
+
+        assertAllRecover(cluster);
+        assertThat(cluster.isNeeded(leaving)).isFalse();
+    }
+
+    @Test
+    void a_frozen_member_of_five_is_expelled_beside_a_leaving_one() {
+        SimulatedCluster cluster = cluster(5, 3);
+        cluster.announce(0, Standing.LEAVING);
+        cluster.pause(2, LONG);
+
+        assertExpelsSoon(cluster, 2);
+        assertThat(cluster.isNeeded(0)).isFalse();
+    }
+
+    @Test
+    void whenever_a_member_begins_to_leave_a_pause_ends_with_a_majority_that_holds_the_lease() {
+        for (int delay = 1_500; delay < SOON; delay += 20) {
+            SimulatedCluster cluster = cluster(3, 2);
+            cluster.pause(2, SOON + 1_000);
+            cluster.run(delay);
+            cluster.announce(0, Standing.LEAVING);
+            cluster.run(2 * SOON);
+
+            if (!cluster.isNeeded(0)) {
+                cluster.kill(0);
+                cluster.run(SOON);
+            }
+            assertThat(cluster.listed()).as("after %d ms", delay).hasSize(2);
+            assertThat(cluster.listedWithoutLease()).as("after %d ms", delay).isEmpty();
+        }
+    }
+
+    @Test
+    void a_member_is_needed_until_a_lost_one_is_replaced_or_the_rest_leaves_too() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.kill(2);
+        cluster.run(LONG);
+        assertThat(cluster.isNeeded(0)).isTrue();
+
+        cluster.announce(1, Standing.LEAVING);
+        cluster.run(1_000);
+        assertThat(cluster.isNeeded(0)).isFalse();
+        assertThat(cluster.isNeeded(1)).isTrue();
+
+        cluster.join(true, PATIENCE);
+        cluster.run(1_000);
+        assertThat(cluster.isNeeded(1)).isFalse();
+    }
+
+    @Test
+    void members_that_leave_one_after_the_other_do_not_wait_for_a_surplus_one() {
+        SimulatedCluster cluster = cluster(4, 2);
+        cluster.kill(3);
+        cluster.run(1_000);
+        for (int member = 0; member < 3; member++) {
+            cluster.announce(member, Standing.LEAVING);
+            cluster.run(1_000);
+            assertThat(cluster.isNeeded(member)).isFalse();
+            cluster.kill(member);
+        }
+    }
+
+    @Test
     void each_member_gets_the_patience_that_it_asks_for() {
         SimulatedCluster cluster = cluster(2, 2);
         int patient = cluster.join(true, 110);
@@ -148,11 +253,11 @@ class LedgerTest {
                 .toList();
         Ledger ledger = new Ledger(self, 2, 1_800);
         ledger.tick(1, list);
-        ledger.receive(new Beat(silent, self, 1, 1, expellable, Set.of(), Set.of()));
+        ledger.receive(new Beat(silent, self, 1, 1, expellable, Set.of(), Set.of(), Standing.SERVING));
         for (int now = TICK; now <= SOON; now += TICK) {
             ledger.tick(now, list);
         }
-        ledger.receive(new Beat(other, self, 1, SOON, true, Set.of(silent), Set.of(silent)));
+        ledger.receive(new Beat(other, self, 1, SOON, true, Set.of(silent), Set.of(silent), Standing.SERVING));
         return ledger.tick((long) SOON + pause, list).expel().contains(silent);
     }
 

@@ -29,6 +29,7 @@ final class SimulatedCluster {
         final long origin = 1L + random.nextInt(1_000_000);
         final List<Message> inbox = new ArrayList<>();
         final Map<UUID, Long> cutUntil = new HashMap<>();
+        long sendsMuchUntil;
         long nextTick = now + random.nextInt(TICK);
         int listVersion;
         long heldUntil;
@@ -93,6 +94,19 @@ final class SimulatedCluster {
         members.get(from).cutUntil.put(members.get(to).listed.id(), now + millis);
     }
 
+    /** The member's beats wait behind a large message, whose bytes keep arriving. */
+    void sendMuch(int member, int millis) {
+        members.get(member).sendsMuchUntil = now + millis;
+    }
+
+    void announce(int member, Standing standing) {
+        members.get(member).ledger.announce(standing);
+    }
+
+    boolean isNeeded(int member) {
+        return members.get(member).ledger.isNeededForMajority();
+    }
+
     List<Integer> listed() {
         return list().stream().map(listed -> number(listed.id())).toList();
     }
@@ -141,13 +155,17 @@ final class SimulatedCluster {
         }
         member.inbox.removeIf(message -> message.arrival() <= now);
         renew(member);
+        members.stream()
+                .filter(sender -> sender.sendsMuchUntil > now)
+                .forEach(sender -> member.ledger.receiveBytes(sender.listed.id()));
         Orders orders = member.ledger.tick(member.clock(), lists.get(member.listVersion));
         for (Beat beat : orders.beats()) {
             long open = Math.max(now, member.cutUntil.getOrDefault(beat.to(), 0L));
             if (open == now || random.nextInt(10) == 0) {
                 members.get(number(beat.to()))
                         .inbox
-                        .add(new Message(beat, open + random.nextInt(20), member.listVersion));
+                        .add(new Message(
+                                beat, Math.max(open, member.sendsMuchUntil) + random.nextInt(20), member.listVersion));
             }
         }
         if (!orders.expel().isEmpty() && isOldestWithout(member, orders.expel())) {

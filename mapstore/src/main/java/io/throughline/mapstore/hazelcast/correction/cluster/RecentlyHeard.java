@@ -4,7 +4,6 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.splitbrainprotection.impl.RecentlyActiveSplitBrainProtectionFunction;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.node.ClockDifference;
 import java.time.Duration;
@@ -70,7 +69,7 @@ public final class RecentlyHeard extends RecentlyActiveSplitBrainProtectionFunct
         if (hazelcast != null
                 && MemberLease.beats(hazelcast.getCluster().getLocalMember())
                 && members.stream().allMatch(MemberLease::beats)) {
-            MemberLease lease = MemberLease.of(MemberInternals.of(hazelcast).engine());
+            MemberLease lease = MemberLease.of(hazelcast);
             return lease.countHeard(members, Duration.ofMillis(getHeartbeatToleranceMillis())) >= majority;
         }
         return !deaf && super.apply(members);
