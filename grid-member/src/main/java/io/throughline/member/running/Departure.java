@@ -110,13 +110,16 @@ final class Departure {
         }
     }
 
-    /** A lite member does not count towards a majority. This gets it no partitions, and it cannot be demoted twice (5.7.0, {@code MigrationManagerImpl}). */
+    /**
+     * A lite member does not count towards a majority. The promotion gets it no partitions, and it cannot be demoted a second time (5.7.0,
+     * {@code MigrationManagerImpl}).
+     */
     private boolean voteAgain() {
         try {
             hazelcast.getCluster().promoteLocalLiteMember();
             return true;
         } catch (RuntimeException e) {
-            log.warn("This member has left too far to wait, so the rest will have no majority: {}", e.getMessage());
+            log.warn("This member cannot become a data member again, so the rest will have no majority: {}", e.getMessage());
             return false;
         }
     }

@@ -188,7 +188,7 @@ public final class GridMember {
                 "Leaving: handing partitions over, for {} s at most",
                 departure.within().toSeconds());
         boolean inOrder = departure.go();
-        if (inOrder) {
+        if (!hazelcast.getLifecycleService().isRunning()) { // A hung member cannot be shut down.
             close();
         }
         log.info("Left in {}", inOrder ? "order" : "haste");

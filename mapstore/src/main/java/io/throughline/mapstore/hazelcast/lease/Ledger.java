@@ -89,8 +89,8 @@ final class Ledger {
         }
 
         /** It says nothing of itself if it takes no part in the lease. */
-        boolean serves() {
-            return !listed.beats() || (is(Standing.SERVING) && !condemned && unheardTicks <= FRESH_TICKS);
+        boolean isHeard() {
+            return !listed.beats() || (!condemned && unheardTicks <= FRESH_TICKS);
         }
 
         void heard() {
@@ -170,12 +170,13 @@ final class Ledger {
 
     /**
      * Tells whether the others lack a majority without this member only because some are silent, hung or lost. If they have left on
-     * purpose, the whole grid is being stopped, and nobody needs this member.
+     * purpose, the whole grid is being stopped, and nobody needs this member. Nor does a side that has no majority even with it.
      */
     boolean isNeededForMajority() {
-        int serving = votes(Peer::serves) - ownVote;
+        int heard = votes(Peer::isHeard) - ownVote;
+        int serving = votes(peer -> peer.isHeard() && peer.is(Standing.SERVING)) - ownVote;
         int staying = votes(peer -> !peer.is(Standing.LEAVING)) - ownVote;
-        return serving < majority && staying + lostVoters >= majority;
+        return heard + 1 >= majority && serving < majority && staying + lostVoters >= majority;
     }
 
     boolean isHung(UUID member) {

@@ -143,6 +143,16 @@ class LedgerTest {
     }
 
     @Test
+    void a_member_without_a_majority_is_not_needed_for_one() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.kill(1);
+        cluster.pause(2, LONG);
+        cluster.run(SOON);
+
+        assertThat(cluster.isNeeded(0)).isFalse();
+    }
+
+    @Test
     void members_that_leave_one_after_the_other_do_not_wait_for_a_surplus_one() {
         SimulatedCluster cluster = cluster(4, 2);
         cluster.kill(3);
