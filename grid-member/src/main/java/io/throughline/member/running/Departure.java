@@ -119,7 +119,9 @@ final class Departure {
             hazelcast.getCluster().promoteLocalLiteMember();
             return true;
         } catch (RuntimeException e) {
-            log.warn("This member cannot become a data member again, so the rest will have no majority: {}", e.getMessage());
+            log.warn(
+                    "This member cannot become a data member again, so the rest will have no majority: {}",
+                    e.getMessage());
             return false;
         }
     }

@@ -32,6 +32,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
 
     public static final SentCopies NONE = new SentCopies(0, 0, false, false);
 
+    /** Its id is far from the model's small ones, which stand for the random ids of other processes. */
     private static final DirectWrite ANY_PUT = new DirectWrite(
             Kind.PUT,
             RowAddress.of(
@@ -42,7 +43,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
                     "shard-1"),
             null,
             null,
-            2);
+            1L << 62);
 
     /** After an attempt through the cache. */
     public static SentCopies attempt(long deadline, long now) {
