@@ -155,7 +155,7 @@ final class KeyOrder {
             return kind == next.kind && (kind == Kind.PUT || kind == Kind.REMOVE);
         }
 
-        /** A read that waits for this put must not see a later one. */
+        /** A read waits for the end of its turn, so further puts must not prolong that. */
         boolean leavesTurnOpen() {
             return kind == Kind.PUT && laterReads.isEmpty();
         }
@@ -224,7 +224,7 @@ final class KeyOrder {
             starting = waiting.size() > 1
                     && next.next().leavesTurnOpen()
                     && next.next().kind == Kind.PUT
-                    && unfinished < MOST_OF_A_TURN
+                    && current.size() < MOST_OF_A_TURN
                     && !turn.skipsMember()
                     && System.nanoTime() - turn.begunNanos() < cacheTimeout.toNanos() / 4;
             if (!starting) {

@@ -245,12 +245,17 @@ final class RunRow {
 
     /**
      * PostgreSQL has judged only the last value and the last attempt. Any other cause, such as a lock or an outage, holds for all writes.
-     * So may lateness, because the client of a late attempt goes to the shard. A row that has taken an overwritten attempt before reports
-     * the last one as too far ahead.
+     * So does lateness, unless an overwritten attempt has a later deadline: the next put of its turn could then be stored before its fallback.
+     * A row that has taken an overwritten attempt before reports the last one as too far ahead.
      */
-    private static boolean concernsOnlyLastWrite(ThroughlineException failure) {
+    private boolean concernsOnlyLastWrite(ThroughlineException failure) {
         return failure.code() == ErrorCode.ATTEMPT_REPEATED
                 || failure.code() == ErrorCode.CLOCK_SKEW
+                || (failure.code() == ErrorCode.ATTEMPT_OVERTAKEN
+                        && !(failure instanceof UnknownOutcomeException)
+                        && attempts.stream()
+                                .anyMatch(each ->
+                                        each.deadline() > attempts.get(0).deadline()))
                 || (failure.code() == ErrorCode.DATABASE_REFUSED && !(failure instanceof UnknownOutcomeException));
     }
 

@@ -435,6 +435,16 @@ class CombiningTest {
         assertThat(row(key)).isEqualTo(puts.get(puts.size() - 1).value());
     }
 
+    @Test
+    void a_late_attempt_at_the_end_of_a_run_does_not_make_a_timely_one_late() {
+        Put timely = attempt("timely");
+        Put late = attempt("late", Duration.ofMillis(1));
+        queued(() -> onceOld(List.of(send(timely), send(late))));
+
+        assertThat(answers()).containsExactly("null", "[REFUSED ATTEMPT_OVERTAKEN]");
+        assertThat(row(key)).isEqualTo("timely");
+    }
+
     private void sendAsIfJustArrived(List<Put> puts) {
         queued(() -> {
             List<CompletionStage<?>> sent =
