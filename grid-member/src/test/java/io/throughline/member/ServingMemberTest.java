@@ -72,14 +72,20 @@ class ServingMemberTest {
         grid = SeparateGrid.create(beside, "serving", folder, yaml -> yaml);
     }
 
-    /** Stays on its partition thread for longer than a blocked thread may, and waits without a timeout. */
+    /** Stays on its partition thread, and waits there without a timeout. */
     static final class Slow implements EntryProcessor<String, String, String> {
         private static final long serialVersionUID = 1;
+
+        private final long seconds;
+
+        Slow(long seconds) {
+            this.seconds = seconds;
+        }
 
         @Override
         public String process(Map.Entry<String, String> entry) {
             return new CompletableFuture<String>()
-                    .completeOnTimeout("done", 14, TimeUnit.SECONDS)
+                    .completeOnTimeout("done", seconds, TimeUnit.SECONDS)
                     .join();
         }
     }
@@ -211,8 +217,42 @@ class ServingMemberTest {
     }
 
     @Test
+    void a_hung_member_that_is_asked_to_leave_ends_and_its_keys_are_served_again() throws Exception {
+        String key = keyOf(1);
+        IMap<String, String> hanging = client.getMap("hanging");
+        hanging.addInterceptor(new Hanging());
+        var unused = hanging.setAsync(key, "hang");
+        await().until(() -> !answersAtOnce(key));
+
+        members.get(1).terminate();
+
+        assertThat(resultOf(members.get(1).exitCode())).isIn(ExitCode.FENCED.status(), ExitCode.LEFT_IN_HASTE.status());
+        await().ignoreExceptions().until(() -> kv.put(key, "served") != null);
+        assertThat(removed).allMatch(member -> isAt(members.get(1), member));
+    }
+
+    private boolean answersAtOnce(String key) {
+        return kv.getAsync(key)
+                .toCompletableFuture()
+                .thenApply(value -> true)
+                .completeOnTimeout(false, 1, TimeUnit.SECONDS)
+                .join();
+    }
+
+    @Test
+    @Tag("soak")
+    void an_entry_processor_that_never_ends_is_a_hang_after_two_minutes() throws Exception {
+        var unused = kv.submitToKey(keyOf(1), new Slow(Long.MAX_VALUE));
+
+        await().during(Duration.ofSeconds(110)).atMost(Duration.ofSeconds(120)).until(removed::isEmpty);
+        assertThat(resultOf(members.get(1).exitCode())).isEqualTo(ExitCode.FENCED.status());
+        assertThat(removed).allMatch(member -> isAt(members.get(1), member));
+    }
+
+    /** It takes longer than any other blocked task may. */
+    @Test
     void a_long_entry_processor_is_no_hang() throws Exception {
-        assertThat(resultOf(kv.submitToKey(keyOf(0), new Slow()).toCompletableFuture()))
+        assertThat(resultOf(kv.submitToKey(keyOf(0), new Slow(14)).toCompletableFuture()))
                 .isEqualTo("done");
 
         assertAllStay();
@@ -258,6 +298,20 @@ class ServingMemberTest {
 
         assertThat(resultOf(members.get(1).exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
         assertThat(members.get(1).log()).content().doesNotContain("although the rest will have no majority");
+    }
+
+    /** The handover ends without the lost member, and makes the leaving one a lite member, which has no vote. */
+    @Test
+    void a_member_votes_again_if_another_is_lost_during_its_handover() throws Exception {
+        members.get(1).terminate();
+        await().pollInterval(Duration.ofMillis(5)).until(() -> statusOf(members.get(1), "/health/ready") == 503);
+        members.get(2).kill();
+
+        await().until(() -> Files.readString(members.get(1).log()).contains("waits with leaving"));
+        await().ignoreExceptions().until(() -> kv.put("while it votes", "served") != null);
+        members.set(2, started(3));
+
+        assertThat(resultOf(members.get(1).exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
     }
 
     /** The client stays connected to the member that is cut off, which would hold its puts. */
