@@ -34,7 +34,7 @@ record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryEngin
                         "A new query cache of map {} could not be filled, so this member fills it in the background: {}",
                         map,
                         failure.getMessage());
-                calls.ownPartitions().forEach(partition -> repairs.rowsChanged(map, partition, null));
+                repairs.fill(map, calls.ownPartitions());
             }
             throw failure;
         }

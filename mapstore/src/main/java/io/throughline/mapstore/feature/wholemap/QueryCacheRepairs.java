@@ -30,6 +30,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,7 +60,8 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     /** The keys that wait in one place. They change only inside {@code waiting.compute}. */
     private static final class Doubt {
         private final Set<Data> keys = new HashSet<>();
-        private boolean everything;
+        private boolean mayLackAnyRow;
+        private boolean mayHaveAnyKeyTooMany;
     }
 
     private final MemberCore core;
@@ -87,16 +89,28 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
 
     /** @param keys null if any row of the partition may have changed */
     void rowsChanged(String map, int partition, @Nullable Collection<Data> keys) {
-        if (RepublishOperation.publishersOf(map, context).isEmpty()) {
-            return;
-        }
-        waiting.compute(new Place(map, partition), (place, earlier) -> {
-            Doubt doubt = earlier == null ? new Doubt() : earlier;
+        note(new Place(map, partition), doubt -> {
             if (keys == null || doubt.keys.size() + keys.size() > MOST_KEYS) {
-                doubt.everything = true;
+                doubt.mayLackAnyRow = true;
+                doubt.mayHaveAnyKeyTooMany = true;
             } else {
                 doubt.keys.addAll(keys);
             }
+        });
+    }
+
+    /** Sends all rows of these partitions, to query caches that have no wrong ones. */
+    void fill(String map, Collection<Integer> partitions) {
+        partitions.forEach(partition -> note(new Place(map, partition), doubt -> doubt.mayLackAnyRow = true));
+    }
+
+    private void note(Place place, Consumer<Doubt> change) {
+        if (RepublishOperation.publishersOf(place.map(), context).isEmpty()) {
+            return;
+        }
+        waiting.compute(place, (same, earlier) -> {
+            Doubt doubt = earlier == null ? new Doubt() : earlier;
+            change.accept(doubt);
             return doubt;
         });
         schedule();
@@ -115,53 +129,75 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     private void repairAll() {
         scheduled.set(false);
         Map<String, Set<Integer>> whole = new HashMap<>();
+        Map<String, Set<Integer>> stale = new HashMap<>();
         for (Place place : List.copyOf(waiting.keySet())) {
             if (running.contains(place)) {
                 schedule();
                 continue;
             }
             Doubt doubt = Objects.requireNonNull(waiting.remove(place));
-            if (doubt.everything) {
+            if (doubt.mayLackAnyRow) {
                 whole.computeIfAbsent(place.map(), map -> new HashSet<>()).add(place.partition());
-            } else {
+            }
+            if (doubt.mayHaveAnyKeyTooMany) {
+                stale.computeIfAbsent(place.map(), map -> new HashSet<>()).add(place.partition());
+            } else if (!doubt.keys.isEmpty()) {
                 repair(place, List.copyOf(doubt.keys));
             }
         }
-        whole.forEach((map, partitions) -> repair(map, partitions));
+        whole.forEach((map, partitions) -> repair(map, partitions, stale.getOrDefault(map, Set.of())));
     }
 
     private void repair(Place place, List<Data> keys) {
         running.add(place);
         var unused = settled(place).thenCompose(done -> republish(place, keys)).whenComplete((done, failure) -> {
             running.remove(place);
-            if (failure != null) {
-                warn(place.map(), failure);
-                rowsChanged(place.map(), place.partition(), keys);
-            }
+            repeatIfFailed(place, keys, failure);
         });
     }
 
-    /** No scan finds the keys that are gone, so the query caches first forget these partitions. Hazelcast's own evictAll makes them do that. */
-    private void repair(String map, Set<Integer> partitions) {
+    private void repeatIfFailed(Place place, List<Data> keys, @Nullable Throwable failure) {
+        if (failure != null) {
+            warn(place.map(), failure);
+            rowsChanged(place.map(), place.partition(), keys);
+        }
+    }
+
+    /**
+     * No scan finds the keys that are gone, so the query caches first forget the stale partitions. Hazelcast's own evictAll makes them do
+     * that. For each partition, a client then walks through all entries of each cache, and its listeners wait meanwhile (5.7.0,
+     * {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
+     */
+    private void repair(String map, Set<Integer> partitions, Set<Integer> stale) {
+        Set<Integer> unfilled = ConcurrentHashMap.newKeySet();
+        unfilled.addAll(partitions);
         var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))
                 .thenRunAsync(
                         () -> calls.call(map, rows -> {
-                            engine.getOperationService()
-                                    .invokeOnPartitionsAsync(
-                                            MapService.SERVICE_NAME, new EvictAllOperationFactory(map), partitions)
-                                    .join();
+                            forget(map, stale);
                             return rows.onShards(partitions, share -> {
                                 republishAll(rows, share.partitions());
-                                return true;
+                                return unfilled.removeAll(share.partitions());
                             });
                         }),
                         thread)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         warn(map, failure);
-                        partitions.forEach(partition -> rowsChanged(map, partition, null));
+                        stale.forEach(partition -> rowsChanged(map, partition, null));
+                        fill(map, unfilled);
                     }
                 });
+    }
+
+    /** Empties the set if it succeeds. */
+    private void forget(String map, Set<Integer> stale) {
+        if (!stale.isEmpty()) {
+            engine.getOperationService()
+                    .invokeOnPartitionsAsync(MapService.SERVICE_NAME, new EvictAllOperationFactory(map), stale)
+                    .join();
+            stale.clear();
+        }
     }
 
     /** Completes when the batches that are under way have ended. The caller of a write may give up before its batch commits. */
@@ -179,11 +215,19 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
         do {
             Page page = rows.page(partitions, new Search(Predicates.alwaysTrue(), partitions, false), after, MOST_KEYS);
             all(page.keysByPartition(engine).entrySet().stream()
-                            .map(keys -> republish(
+                            .map(keys -> republishOrNote(
                                     new Place(rows.table().map(), keys.getKey()), List.copyOf(keys.getValue()))))
                     .join();
             after = page.last();
         } while (after != null);
+    }
+
+    /** One partition that migrates must not make the whole scan begin again. */
+    private CompletableFuture<?> republishOrNote(Place place, List<Data> keys) {
+        return republish(place, keys).handle((done, failure) -> {
+            repeatIfFailed(place, keys, failure);
+            return true;
+        });
     }
 
     /** If the partition has moved, its new owner takes over when it is told to drop the copies. */

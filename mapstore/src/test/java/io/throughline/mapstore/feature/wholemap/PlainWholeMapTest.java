@@ -17,6 +17,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapEvent;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.listener.MapEvictedListener;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
@@ -237,6 +239,26 @@ class PlainWholeMapTest {
                 assertThat(cache.keySet()).hasSize(9).contains("k1").doesNotContain("k0", "k2"));
         map.evictAll();
         soon().until(cache::isEmpty);
+    }
+
+    @Test
+    void a_query_cache_that_could_not_be_filled_is_filled_later_and_empties_no_other() {
+        IMap<String, String> map = filled("member", "outage");
+        QueryCache<String, String> earlier = map.getQueryCache("earlier", EVEN, true);
+        AtomicInteger emptied = new AtomicInteger();
+        earlier.addEntryListener((MapEvictedListener) event -> emptied.incrementAndGet(), false);
+
+        grid.database().execute("shard-2", "ALTER TABLE app.entries RENAME TO away");
+        QueryCache<String, String> later;
+        try {
+            later = map.getQueryCache("later", EVEN, true);
+            assertThat(later.size()).isLessThan(10);
+        } finally {
+            grid.database().execute("shard-2", "ALTER TABLE app.away RENAME TO entries");
+        }
+
+        soon().until(() -> later.size() == 10 && earlier.size() == 10);
+        assertThat(emptied).hasValue(0);
     }
 
     private void insert(String table, String key, String moreColumns, String moreValues) {
