@@ -133,7 +133,9 @@ final class Departure {
             cluster.demoteLocalDataMember();
             return true;
         } catch (RuntimeException e) {
-            log.info("Not handed over before leaving, as the last member can't: {}", e.getMessage());
+            log.info(
+                    "This member shuts down with its partitions, because it is the last one or its handover took too long: {}",
+                    e.getMessage());
             return false;
         }
     }
