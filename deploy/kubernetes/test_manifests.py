@@ -257,6 +257,15 @@ def test_the_policy_for_updates_is_bound_to_the_members() -> None:
     assert MEMBERS["spec"]["updateStrategy"]["rollingUpdate"] == {"partition": 0}
 
 
+def test_the_policy_for_scaling_reads_the_members_configuration() -> None:
+    binding = MANIFESTS["ValidatingAdmissionPolicyBinding/throughline-member-scaling"]["spec"]
+    policy = MANIFESTS[f"ValidatingAdmissionPolicy/{binding['policyName']}"]["spec"]
+
+    assert binding["validationActions"] == ["Deny"]
+    assert policy["matchConstraints"]["resourceRules"][0]["resourceNames"] == [MEMBERS["metadata"]["name"]]
+    assert f"startsWith('{KUSTOMIZATION['configMapGenerator'][0]['name']}')" in policy["matchConditions"][0]["expression"]
+
+
 def test_a_member_runs_under_an_init_process_so_that_its_watchdog_can_kill_it() -> None:
     assert POD["containers"][0]["command"][:4] == ["tini", "-s", "--", "java"]
 
