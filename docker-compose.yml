@@ -76,6 +76,7 @@ x-backups: &backups
   BACKUPS: ${BACKUPS:-on}
   BACKUP_HOURS: ${BACKUP_HOURS:-24}
   BACKUPS_KEPT: ${BACKUPS_KEPT:-4}
+  BOOTSTRAP_TIMELINE: ${BOOTSTRAP_TIMELINE:-}
 
 x-shard-1: &shard-1 {<<: *backups, PATRONI_SCOPE: shard-1}
 x-shard-2: &shard-2 {<<: *backups, PATRONI_SCOPE: shard-2}

@@ -27,19 +27,26 @@ removal() {
   if [ "$copy" = "$PGDATA.copy" ]; then echo "$me remove-copy"; else echo "$me remove-copy --folder ${copy@Q}"; fi
 }
 
-start_copy() {
-  local role rules=""
+# recover_copy SETTINGS
+recover_copy() {
+  local role
   work="$copy" folder="$copy/data"
   [ ! -f "$copy/restored-copy" ] || fail "$copy has a copy already. Name another --folder and --port, or run: $(removal)" 2
   [[ ! -e $copy && $copy != "$PGDATA"/* ]] || fail "The copy needs a new folder outside PGDATA, which $copy is not. Name another --folder." 2
   refuse_tablespaces
   role="$(server_role)"
-  [ ! -f "$config" ] || rules="$(setting hba_file)"
   lock_work
   trap 'discard; rm -rf "$copy"; echo "No copy was made." >&2' EXIT
   touch "$copy/restored-copy"
   [ "$role" != primary ] || archive_newest_wal
-  recover copy_settings
+  recover "$1"
+}
+
+start_copy() {
+  local rules=""
+  [ ! -f "$config" ] || rules="$(setting hba_file)"
+  recover_copy copy_settings
+  keep_own_files
   freeze "${rules:-$folder/pg_hba.conf}"
   trap - EXIT
   echo "A read-only copy of $shard at $moment is running. Read it with: grid export MAP FILE --from $listen:$port"

@@ -6,6 +6,40 @@ nodes() { patronictl list --format tsv | awk -F '\t' "NR > 1 && ($1) { print \$2
 # shellcheck disable=SC2016
 leader() { nodes '$4 == "Leader"'; }
 
+# api HOST:PORT PATH
+api() (
+  exec 3<> "/dev/tcp/${1%:*}/${1##*:}" || exit
+  printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&3
+  timeout 10 cat <&3 | tr -d '\r\n'
+)
+
+# Sets $survivors to lines of "node timeline position" for the nodes that have data. An unknown timeline is 0.
+list_survivors() {
+  local members node address status position
+  members="$(api "$NODE_ADDRESS:$API_PORT" /cluster | sed 's/{"name"/\n/g' | sed -nE 's|^: "([^"]+)".*"api_url": "http://([^/]+).*|\1 \2|p')" \
+    || fail "Patroni does not answer on this node. Start all nodes first."
+  while read -r node address; do
+    status="$(api "$address" /patroni 2> /dev/null)" || status=""
+    # This node's own folder is kept in any case.
+    [[ $status != *'"role": "uninitialized"'* && ($node != "$PATRONI_NAME" || $status = *location*) ]] || continue
+    position="$(grep -oP 'location": \K\d+' <<< "$status" | sort -n | tail -1)" \
+      || fail "$node may have writes that the archive lacks, but does not tell its position. Start it, move its data folder away, or name a moment."
+    survivors+="$node $(grep -oP '"timeline": \K\d+' <<< "$status" || echo 0) $position"$'\n'
+  done <<< "$members"
+}
+
+# Patroni deletes a standby's folder when it clones it. Without a primary, that folder may have the last copy of acknowledged writes.
+refuse_survivor_ahead() {
+  local node its_timeline position
+  while read -r node its_timeline position; do
+    ((its_timeline > 0)) || its_timeline="$timeline"
+    ((its_timeline < timeline || its_timeline == timeline && position <= $(position "$end"))) \
+      || fail "$node has writes that the archive lacks, and a restore would delete them. Promote it instead, which loses none of its rows:
+  run-patroni failover --force --candidate $node
+To give those writes up, name a moment."
+  done < <(printf %s "$survivors" | sort -k3,3nr)
+}
+
 start_as_primary() {
   patronictl restart --force "$PATRONI_SCOPE" "$PATRONI_NAME" > /dev/null
   for _ in {1..120}; do
@@ -31,6 +65,8 @@ restore_under_patroni() {
     refuse_members
     archive_newest_wal
   fi
+  survivors=""
+  [[ -n $primary || $moment != latest ]] || list_survivors
 
   paused="$(patronictl show-config | grep -x 'pause: true' || true)"
   [ -n "$paused" ] || patronictl pause --wait
@@ -38,7 +74,9 @@ restore_under_patroni() {
   trap give_up EXIT
   stop_server
   recover_primary
+  refuse_survivor_ahead
   swap_folders
+  record_restore
   start_as_primary
 
   # etcd still lists a node that has just been lost. It must not keep Patroni paused, or the other standby from being cloned.
@@ -67,4 +105,5 @@ bootstrap_for_patroni() {
   recover_primary
   [ ! -d "$PGDATA" ] || rmdir "$PGDATA"
   swap_folders
+  record_restore
 }

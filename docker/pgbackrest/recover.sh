@@ -19,9 +19,18 @@ discard() {
   rm -rf "$folder"
 }
 
+# require_room BYTES: the disk may be that of the running server, which stops if its WAL finds no room. So a reserve stays free.
+require_room() {
+  local free needed=$((($1 >> 20) + 256)) advice="Free some, or delete former .before- folders."
+  free="$(df --output=avail --block-size=1M "$(dirname "$folder")" | tail -1)"
+  [ "$work" != "$copy" ] || advice="Name a --folder on another disk."
+  ((free >= needed)) || fail "$(dirname "$folder") has $((free)) MiB of room, and the restore needs $needed MiB to leave a reserve. $advice"
+}
+
 unpack() {
-  echo "Unpacking the backup $1."
   discard
+  require_room "$(awk -v label="$1" '$1 == label { print $5; exit }' <<< "$backups")"
+  echo "Unpacking the backup $1."
   # Links would lead into the running server's folders. Newer versions of pgBackRest refuse a backup off the latest timeline.
   pgbackrest restore --pg1-path="$folder" --set="$1" --target-timeline=current --no-delta --no-link-all --reset-link-map \
     || fail "pgBackRest could not unpack the backup $1."
@@ -64,7 +73,8 @@ END
 start_recovery() {
   : > "$work/log"
   # Debian's postgresql.conf names the running server's folder, which only the command line overrides.
-  setsid postgres -D "$folder" -c config_file="$config" -c data_directory="$folder" < /dev/null &>> "$work/log" 9>&- &
+  # An asynchronous archive-get could wait a minute for the lock of the running server's archive-push.
+  PGBACKREST_ARCHIVE_ASYNC=n setsid postgres -D "$folder" -c config_file="$config" -c data_directory="$folder" < /dev/null &>> "$work/log" 9>&- &
   postmaster=$!
 }
 
@@ -87,6 +97,8 @@ replay() {
       echo "$(grep -c 'restored log file' "$work/log") files of WAL have been replayed."
       report=$((SECONDS + 10))
     fi
+    # The rows may have grown since the backup.
+    require_room 0
     sleep 0.2
   done
 }
@@ -95,9 +107,9 @@ last_logged_commit() { sed -n 's/.*last completed transaction was at log time //
 
 # recover SETTINGS: the function SETTINGS prints further settings of the server.
 recover() {
-  local label first seen="" last
+  local label seen="" last
   list_backups
-  read -r label first _ <<< "$backups"
+  read -r label _ <<< "$backups"
   # This is nearly always the right backup, and the archive cannot be read without one.
   unpack "$label"
   # A copy may be of a shard that has no server any more.
@@ -106,7 +118,7 @@ recover() {
   [ -f "$config" ] || config="$folder/postgresql.conf"
   [ -f "$config" ] || fail "Neither this server nor the backup has a postgresql.conf. Put it back, or set POSTGRESQL_CONF." 2
   echo 'local all all trust' > "$work/pg_hba.conf"
-  choose_timeline $((16#$first))
+  choose_timeline
   replay "$timeline" "$1"
   if ! $arrived && ((successor != timeline)) && logged 'recovery ended before'; then
     # A lost primary has not archived its last WAL, but the promoted standby has.
@@ -124,16 +136,16 @@ ${last:+Its last commit was at $last. }Name an earlier moment, or \"latest\" for
   [ -z "$patroni" ] || "$patroni/post-bootstrap" "host='$work' port=$port dbname=postgres" || exit 1
 }
 
-# verify SEEN: checks where the replay has ended. SEEN is the time of a commit that it must include, or is empty.
+# verify SEEN: checks where the replay has ended, and sets $end to that position. SEEN is the time of a commit that it must include, or is empty.
 verify() {
-  local last end sentence="No commit lies between the backup and that moment."
+  local last sentence="No commit lies between the backup and that moment."
   last="$(ask "SELECT to_char(pg_last_xact_replay_timestamp() AT TIME ZONE 'UTC', 'YYYY-MM-DD HH24:MI:SS.US+00')")" || exit 1
   end="$(ask 'SELECT pg_last_wal_replay_lsn()')" || exit 1
   [ -z "$last" ] || sentence="The last commit replayed was at $last."
   if [ "$moment" = latest ]; then
     # PostgreSQL takes the first missing file for the end of the archive.
-    logged "restored log file \"$last_segment\"" || fail "The archive has a gap after the position $end. $sentence Name an earlier moment."
-  elif ! logged 'recovery stopping before' || (($(position "$end") < $(position "$begin"))); then
+    logged "restored log file \"$(last_segment)\"" || fail "The archive has a gap after the position $end. $sentence Name an earlier moment."
+  elif ! logged 'recovery stopping before' || (($(position "$end") < $(position "${fork[timeline]}"))); then
     fail "The replay did not stop on timeline $timeline, so the servers' clocks may have differed. $sentence Name another moment."
   elif [ -n "$1" ] && (($(microseconds "${last:-@1}") < $(microseconds "$1"))); then
     fail "A failover after $moment has dropped the commit of $1. Name a moment before that commit, or after the failover."

@@ -55,7 +55,11 @@ refuse_members() {
   [ -z "$members" ] || fail "Stop all members first, because their memory is newer than the restored rows. Some are connected from $members."
 }
 
+# Only a restore to the newest write of a running primary undoes nothing.
+went_back=on
+
 archive_newest_wal() {
+  look_at_primary
   echo "Archiving the newest WAL."
   # A recovery ends at the first commit after its moment, so there has to be one in the archive.
   if ! query 'SET synchronous_commit = local; SELECT pg_current_xact_id()' > /dev/null || ! pgbackrest check; then
@@ -63,4 +67,5 @@ archive_newest_wal() {
     [ "$moment" != latest ] || fail "The archive lacks the newest writes of $shard. Mend the archiving first, or name a moment."
     echo "The newest WAL could not be archived, so the restore may not reach a recent moment." >&2
   fi
+  [ "$moment" != latest ] || went_back=off
 }

@@ -25,14 +25,15 @@ recover_primary() {
   recover primary_settings
   # This commit tells later restores when the timeline began.
   ask 'SELECT pg_current_xact_id()' > /dev/null || exit 1
-  fence_members
+  prepare_databases
   pg_ctl stop --silent --pgdata "$folder" --timeout 86400
   mv "$work/backup.auto.conf" "$folder/postgresql.auto.conf"
   if [ -n "$patroni" ]; then
     # The backup's value may be invalid, and Patroni writes its own.
     sed -i '/^synchronous_standby_names/d' "$folder/postgresql.conf"
   else
-    keep_files postgresql.conf postgresql.auto.conf pg_hba.conf pg_ident.conf
+    keep_own_files
+    [ ! -f "$PGDATA/postgresql.auto.conf" ] || cp -a "$PGDATA/postgresql.auto.conf" "$folder"
   fi
   # Standbys would copy these settings, and "pg_ctl restart" would repeat the recovery's command line.
   sed -i -E '/^(restore_command|recovery_target|# Recovery settings)/d' "$folder/postgresql.auto.conf"
@@ -40,8 +41,7 @@ recover_primary() {
   sync "$folder"/*.conf "$folder"
 }
 
-# The restored table of writers admits every member that was alive at that moment, even one that has been fenced since.
-fence_members() {
+prepare_databases() {
   local databases database owner
   databases="$(ask 'SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2')" || exit 1
   while IFS= read -r database; do
@@ -49,16 +49,29 @@ fence_members() {
     owner="$(PGDATABASE="$database" PGOPTIONS='-c search_path=pg_catalog' recovered --command "
       SELECT CASE WHEN rolcanlogin THEN rolname ELSE current_user END
       FROM pg_class JOIN pg_roles ON pg_roles.oid = relowner WHERE pg_class.oid = to_regclass('throughline.writer')")" || exit 1
-    [ -z "$owner" ] || PGDATABASE="$database" PGOPTIONS='-c default_transaction_read_only=off' recovered --username "$owner" \
-      --command 'UPDATE throughline.writer SET fenced = true, fenced_by = member, fenced_at = now() WHERE NOT fenced' || exit 1
+    [ -n "$owner" ] || continue
+    PGDATABASE="$database" PGOPTIONS="-c default_transaction_read_only=off -c throughline.went_back=$went_back" \
+      recovered --username "$owner" --file "$scripts/restored.sql" || exit 1
+    [ -z "$(PGDATABASE="$database" recovered --command "SELECT to_regproc('throughline.refuse_restored_counters')")" ] \
+      || echo "Locks and counters will refuse calls, because their numbers could repeat, until you run: grid-member migrate --raise-counters N"
   done <<< "$databases"
 }
 
-# A backup or a clone has the settings of another day or of another server.
-keep_files() {
+# A backup or a clone has the settings, certificates and keys of another day or of another server. So everything in PGDATA is kept that is
+# not PostgreSQL's own data or log.
+keep_own_files() {
   local file
-  for file; do
-    [ ! -f "$PGDATA/$file" ] || cp -a --remove-destination "$PGDATA/$file" "$folder/$file"
+  [ -f "$PGDATA/PG_VERSION" ] || [ -z "$(find "$folder" -maxdepth 1 -name '*.key')" ] \
+    || echo "The new folder has the certificate and the key of another day or server. Replace them with this server's present ones." >&2
+  for file in "$PGDATA"/*; do
+    case "${file##*/}" in
+      pg_hba* | pg_ident* | *.conf | *.crt | *.key | *.pem) [ "${file##*/}" != postgresql.auto.conf ] || continue ;;
+      '*' | base | global | log | lost+found | pg_* | PG_VERSION | postmaster.* | *.signal | backup_* | tablespace_map* | current_logfiles) continue ;;
+    esac
+    rm -rf "${folder:?}/${file##*/}"
+    cp -a "$file" "$folder"
+    # A key of root may be readable by its group. The copy is this user's, and PostgreSQL would refuse it with that mode.
+    [[ -O $file || -L $file ]] || chmod -R go= "$folder/${file##*/}"
   done
 }
 
@@ -70,7 +83,7 @@ swap_folders() {
   trap - EXIT
   mv --no-target-directory "$folder" "$PGDATA"
   sync "$(dirname "$PGDATA")"
-  [ ! -d "$before" ] || echo "The folder $before has the undone writes. Delete it when you no longer need them."
+  [ ! -d "$before" ] || echo "The folder $before has the former data. Delete it when you no longer need it."
   [ ! -L "$before/pg_wal" ] || echo "pg_wal was a link to $(readlink "$before/pg_wal"), and is now a folder in $PGDATA." >&2
 }
 
@@ -91,6 +104,7 @@ restore_primary() {
   [ "$role" != primary ] || refuse_members
   stop_server
   swap_folders
+  record_restore
   echo "$shard is restored. Start this server, and then run on each standby: $me standby PRIMARY:PORT"
 }
 
@@ -119,7 +133,12 @@ clone_standby() {
   fi
   # It gets its name only now, or pg_basebackup would count in the quorum.
   echo "cluster_name = '$name'" >> "$folder/postgresql.auto.conf"
-  keep_files postgresql.conf pg_hba.conf pg_ident.conf
+  # The clone has the primary's ALTER SYSTEM settings, which may name the primary's certificate.
+  if [[ -f $PGDATA/PG_VERSION && $(setting ssl 2> /dev/null) = on ]]; then
+    sed -i '/^ssl/d' "$folder/postgresql.auto.conf"
+    grep -s '^ssl' "$PGDATA/postgresql.auto.conf" >> "$folder/postgresql.auto.conf" || true
+  fi
+  keep_own_files
   swap_folders
   echo "$name is a standby of $1. Start this server."
 }

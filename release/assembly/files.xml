@@ -33,7 +33,7 @@
         <include>clients/python/throughline/*.py</include>
         <include>clients/python/throughline/py.typed</include>
         <include>deploy/kubernetes/*.yaml</include>
-        <include>deploy/kubernetes/backups/*.yaml</include>
+        <include>deploy/kubernetes/backups/*</include>
         <include>deploy/kubernetes-secure/*.yaml</include>
         <include>docker/throughline.yaml</include>
         <include>docker/secure/*.yaml</include>

@@ -351,3 +351,21 @@ def test_java_and_python_share_a_counter_and_exclude_each_other(grid: GridUnderT
         assert java("increment") == counter.get() == -(2**63)
         assert (java("try"), lock.try_lock(), lock.get_lock_count()) == (32, 0, 1)
     assert lock.try_lock(PATIENCE) == 33
+
+
+def test_restored_numbers_refuse_at_once_and_leave_no_errand(grid: GridUnderTest, ours: LocksAndCounters):
+    """The trigger is that of docker/pgbackrest/restored.sql, whose other statements would fence the members."""
+    script = (Path(__file__).parents[3] / "docker" / "pgbackrest" / "restored.sql").read_text()
+    script = script.replace("WHERE NOT fenced;", "WHERE false;")
+    lock = ours.get_lock("restored")
+    with ExitStack() as stack:
+        for shard in grid.primary_addresses:
+            superuser = stack.enter_context(grid.superuser(shard))
+            superuser.execute(script)
+            stack.callback(superuser.execute, "DROP FUNCTION throughline.refuse_restored_counters CASCADE")
+        with patch.object(type(lock), "_abandon") as abandon:
+            for call in (ours.get_atomic_long("restored").increment_and_get, lock.lock):
+                with pytest.raises(RefusedError, match="--raise-counters") as refusal:
+                    call()
+                assert refusal.value.code == "DATABASE_REFUSED"
+        abandon.assert_not_called()

@@ -22,7 +22,8 @@ from hazelcast.errors import (
     LockOwnershipLostError,
 )
 
-from throughline.lock_caller import Session
+from throughline.errors import RefusedError
+from throughline.lock_caller import RESTORED, Session
 from throughline.lock_format import LockState
 from throughline.lock_register import Register
 
@@ -172,8 +173,9 @@ class FencedLock:
                 return self.INVALID_FENCE
             self._holds.by_key[self._key] = hold
             return after.fence
-        except BaseException:
-            self._abandon(hold)
+        except BaseException as error:
+            if not (isinstance(error, RefusedError) and RESTORED in str(error)):
+                self._abandon(hold)
             raise
 
     def _confirm(self, hold: _Hold, count: int) -> int:

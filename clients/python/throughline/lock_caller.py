@@ -33,6 +33,7 @@ _CLOSE_SECONDS = 5
 
 # Refusals with other codes can pass by themselves.
 _LASTING = re.compile("ACCESS_DENIED|MAP_UNDECLARED|ROW_DAMAGED|KEY_.*|VALUE_.*")
+RESTORED = "SQLState TL002"  # A restore has set the numbers back, and they wait for the operator.
 
 # The members' attributes (LockSettings.java).
 _SESSION_SECONDS = "throughline.locks.session-seconds"
@@ -107,7 +108,7 @@ class Caller:
                     return result
             except (HazelcastError, OSError, EOFError) as error:
                 answer = MemberAnswer.of(error)
-                if _LASTING.fullmatch(answer.code):
+                if _LASTING.fullmatch(answer.code) or RESTORED in str(error):
                     raise answer.refusal() from error
                 if last is None:
                     # A frozen member can use up the patience in one call, although the next would succeed.

@@ -39,8 +39,65 @@ create() {
     "external_pid_file = '$WORK/main.pid'" "unix_socket_directories = '$WORK'" "listen_addresses = ''" 'fsync = off' \
     'autovacuum = off' 'archive_mode = on' "archive_command = 'pgbackrest archive-push %p'" >> "$POSTGRESQL_CONF"
   echo latest > latest.moment
+  touch strays strays.begun
   start
   sql 'CREATE TABLE marks (mark text)'
   pgbackrest stanza-create
   backup
 }
+
+timeline() { sql "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::integer"; }
+take_backup() { "$WORK/docker/patroni/take-backup" && sleep 1; }
+is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")" = 0 ]; }
+
+# From now on a commit needs a standby, as on a real shard. pg_receivewal stands in for one, and follows each server that starts here.
+require_standby() {
+  echo 'local replication all trust' >> etc/pg_hba.conf
+  sql "ALTER SYSTEM SET synchronous_standby_names = '*'" -c 'SELECT pg_reload_conf()'
+  while sleep 0.2 && [ -d "$WORK/etc" ]; do
+    rm -rf "$WORK/standby" && mkdir "$WORK/standby"
+    pg_receivewal --synchronous --no-loop --directory "$WORK/standby" || true
+  done &> /dev/null &
+}
+
+# Runs a command on a spare server, which has the shard's settings and repository, and no standby.
+elsewhere() (
+  mkdir -p spare
+  sed "s|$PGDATA|$WORK/spare/data|; s|main.pid|spare.pid|" "$POSTGRESQL_CONF" > spare/postgresql.conf
+  export PGDATA="$WORK/spare/data" PGPORT="$COPY_PORT" POSTGRESQL_CONF="$WORK/spare/postgresql.conf"
+  export PGBACKREST_PG1_PATH="$PGDATA" PGBACKREST_PG1_PORT="$PGPORT" PGOPTIONS='-c synchronous_commit=local'
+  "$@"
+)
+
+# The spare server takes a write, archives it, and is thrown away. The file "strays" lists what it has archived.
+misbehave() {
+  sql "INSERT INTO marks VALUES ('!')"
+  local segment number
+  segment="$(sql 'SELECT pg_walfile_name(pg_switch_wal())')"
+  for _ in {1..20}; do is_archived || sleep 0.1; done
+  pg_ctl stop -s -m immediate
+  number="${segment:0:8}"
+  find repository/archive -name "$number*-*" -newer strays.begun >> strays
+  rm -r spare
+}
+
+# These two run their arguments as a command while the spare server is a primary.
+stray_promotion() {
+  rm -rf spare && touch strays.begun
+  pg_basebackup --no-sync --checkpoint fast --pgdata spare/data
+  touch spare/data/standby.signal
+  elsewhere start
+  elsewhere pg_ctl promote -s
+  "$@"
+  elsewhere misbehave
+}
+
+restore_elsewhere() {
+  rm -rf spare && touch strays.begun
+  elsewhere grid-restore shard latest || return 0
+  elsewhere start
+  "$@"
+  elsewhere misbehave
+}
+
+lose_all() { pg_ctl stop -s -m immediate && rm -r 15/*; }

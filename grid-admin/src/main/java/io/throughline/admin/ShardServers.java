@@ -2,6 +2,7 @@ package io.throughline.admin;
 
 import io.throughline.admin.inspection.ServerCheck;
 import io.throughline.admin.setup.ServerPreparation;
+import io.throughline.admin.shards.RestoredCounters;
 import io.throughline.admin.shards.RestoredShard;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.MigrationConfig;
@@ -79,6 +80,16 @@ public final class ShardServers {
      */
     public static String reopen(GridConfig config, @Nullable MigrationConfig owner, String shard, boolean dryRun) {
         return RestoredShard.reopen(config, SchemaMigration.ownerOf(config, owner), shard, dryRun);
+    }
+
+    /**
+     * Adds an amount to the counters and fences that a restore has set back, lets applications use them, and says so in sentences.
+     *
+     * @param owner null takes the migration section of the configuration
+     */
+    public static List<String> raiseCounters(
+            GridConfig config, @Nullable MigrationConfig owner, long amount, boolean dryRun) {
+        return RestoredCounters.raise(config, SchemaMigration.ownerOf(config, owner), amount, dryRun);
     }
 
     /** Whether the first shard says that the password of the members' role is wrong. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.cp.IAtomicLong;
+import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.move.Move;
@@ -19,6 +21,7 @@ import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
@@ -47,6 +50,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A grid grows from one server of the system's PostgreSQL to two. Each test has its own database and roles, and its administrator is no superuser. */
 @Tag("slow")
@@ -175,6 +181,94 @@ class ShardChangesTest {
             objects.evict("key");
             assertThat(objects.put("key", "new")).isEqualTo("kept");
             assertThat(second.one(name, "SELECT count(*) FROM objects.entries")).isEqualTo("1");
+        } finally {
+            member.shutdown();
+        }
+    }
+
+    @Test
+    void no_member_takes_a_restored_shards_word_that_a_silent_one_is_empty() throws Throwable {
+        GridConfig config = withEmptySecondShard();
+        markRestored(first);
+
+        second.stop();
+        try {
+            assertThatThrownBy(() -> SchemaCheck.verify(config))
+                    .hasMessageContaining("one: it was restored to a time when two had no partitions");
+        } finally {
+            second.startAgain();
+        }
+        withMember(config, member -> member.getMap("kv").set("key", "value"));
+
+        second.stop();
+        try {
+            SchemaCheck.verify(config);
+        } finally {
+            second.startAgain();
+        }
+    }
+
+    @Test
+    void a_restored_shard_can_remove_one_that_is_lost_for_good() throws Throwable {
+        GridConfig config = withEmptySecondShard();
+        markRestored(first);
+
+        second.stop();
+        try {
+            changes(config).remove("two").apply();
+            SchemaCheck.verify(config);
+        } finally {
+            second.startAgain();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "schema: numbers, "})
+    void restored_counters_refuse_calls_until_they_are_raised(String schema) throws Throwable {
+        var unused = withEmptySecondShard();
+        GridConfig config = file(listed("one", first), KV + ", " + LocksMap.DECLARATION.replace("{", "{" + schema));
+        withMember(config, member -> {
+            member.getCPSubsystem().getAtomicLong("orders").set(7);
+            member.getCPSubsystem().getLock("billing").lock();
+        });
+        markRestored(first);
+
+        withMember(config, member -> {
+            IAtomicLong orders = member.getCPSubsystem().getAtomicLong("orders");
+            FencedLock billing = member.getCPSubsystem().getLock("billing");
+            member.getMap("kv").set("other maps", "serve");
+            member.getMap(LocksMap.NAME).set("counter:by-hand", "1 50");
+            assertThat(List.<ThrowingCallable>of(
+                            orders::incrementAndGet,
+                            billing::lock,
+                            member.getCPSubsystem().getAtomicLong("new")::get))
+                    .allSatisfy(call -> assertThatThrownBy(call)
+                            .hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "--raise-counters"));
+            assertThat(findings(config)).contains("--raise-counters");
+            assertThatThrownBy(() -> drain(config, "one")).hasMessageContaining("--raise-counters");
+
+            assertThat(ShardServers.raiseCounters(config, null, 1000, true).get(0))
+                    .contains("would raise 4 ");
+            assertThat(ShardServers.raiseCounters(config, null, 1000, false).get(0))
+                    .contains("has raised 4 ");
+            assertThat(ShardServers.raiseCounters(config, null, 1000, false).get(0))
+                    .contains("Nothing was changed");
+
+            assertThat(orders.incrementAndGet()).isEqualTo(1008);
+            assertThat(billing.lockAndGetFence()).isEqualTo(1002);
+            assertThat(member.getCPSubsystem().getAtomicLong("by-hand").get()).isEqualTo(1050);
+        });
+    }
+
+    private void markRestored(HandMadeServer server) throws IOException {
+        server.execute(name, Files.readString(Path.of("../docker/pgbackrest/restored.sql")));
+    }
+
+    private void withMember(GridConfig config, Consumer<HazelcastInstance> work) {
+        HazelcastInstance member =
+                Throughline.open(config.file(), new SimpleMeterRegistry()).join(OneServerGrid.alone(name));
+        try {
+            work.accept(member);
         } finally {
             member.shutdown();
         }

@@ -97,12 +97,22 @@ final class MigrateCommand implements Callable<Integer> {
                     "Only let applications use the partitions that --accept-restored found missing. Rows that you have not imported are lost.")
     private @Nullable String reopened;
 
+    @Option(
+            names = "--raise-counters",
+            paramLabel = "N",
+            description =
+                    "Only add N to each counter and fence that a restore has set back, and let applications use them again. 0 confirms them as they are.")
+    private @Nullable Long raise;
+
     @Override
     public Integer call() {
         MemberLog.configure(LogFormat.PLAIN, "migrate", Map.of());
         try {
             Path file = config.resolve("throughline.yaml");
             MigrationConfig owner = passwordFile == null ? null : MigrationConfig.of(user, passwordFile);
+            if (raise != null) {
+                return raiseCounters(file, owner, raise);
+            }
             if (reopened != null) {
                 return reopen(file, owner, reopened);
             }
@@ -136,6 +146,17 @@ final class MigrateCommand implements Callable<Integer> {
         GridConfig grid = new GridConfigReader().read(file);
         ShardServers.migrateForReadySubscribers(grid, owner);
         return grid;
+    }
+
+    private int raiseCounters(Path file, @Nullable MigrationConfig owner, long amount) {
+        if (amount < 0 || reopened != null || restored != null || removeTriggers) {
+            MemberCommand.complain(
+                    "--raise-counters needs a number from 0 up, and does not go with --reopen, --accept-restored or --remove-triggers. Nothing was changed.");
+            return ExitCode.USAGE.status();
+        }
+        ShardServers.raiseCounters(new GridConfigReader().read(file), owner, amount, dryRun)
+                .forEach(System.out::println);
+        return 0;
     }
 
     private int reopen(Path file, @Nullable MigrationConfig owner, String shard) {

@@ -39,6 +39,7 @@ import io.throughline.mapstore.shard.Archiving;
 import io.throughline.mapstore.shard.BaseBackups;
 import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.Pooler;
+import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -324,6 +325,7 @@ public final class ServerCheck {
         // In the other cases, the archive's finding already says what to do about backups.
         if (archive.state() != WalArchive.State.OFF && config.durability() != Durability.PROVIDER) {
             findings.add(BackupFinding.of(where, new BaseBackups().of(primary)));
+            BackupFinding.ofStrayTimeline(where, primary).ifPresent(findings::add);
         }
     }
 
@@ -352,6 +354,9 @@ public final class ServerCheck {
             MissingPartitions missing = MissingPartitions.read(connection);
             if (!missing.isEmpty()) {
                 fault(where, "restore", missing.describe());
+            }
+            if (RestoreMarks.countersWait(connection)) {
+                findings.add(new Finding(Level.WARNING, where, "restore", RestoreMarks.RAISE_COUNTERS));
             }
         }
         MapChecks maps = MapChecks.on(connection, config, shard);

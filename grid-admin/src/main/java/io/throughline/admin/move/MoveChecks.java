@@ -4,6 +4,7 @@ import io.throughline.admin.drift.Drift;
 import io.throughline.admin.drift.ShardDescription;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.shard.MissingPartitions;
+import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -81,6 +82,11 @@ final class MoveChecks {
         MissingPartitions missing = source.call(MissingPartitions::read);
         if (!missing.isEmpty()) {
             reasons.add(source.shard() + ": " + missing.describe() + ".");
+        }
+        for (Session session : List.of(source, receiver)) {
+            if (session.call(RestoreMarks::countersWait)) {
+                reasons.add(session.shard() + ": " + RestoreMarks.RAISE_COUNTERS + ".");
+            }
         }
         Set<String> twins =
                 MovedTable.allOn(receiver).stream().map(MovedTable::schema).collect(Collectors.toSet());

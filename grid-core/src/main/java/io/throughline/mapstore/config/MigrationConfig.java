@@ -1,6 +1,7 @@
 package io.throughline.mapstore.config;
 
 import io.throughline.mapstore.GridConfigException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -17,7 +18,10 @@ public record MigrationConfig(Credentials credentials) {
      */
     public static MigrationConfig of(String user, Path passwordFile) {
         try {
-            return new MigrationConfig(new Credentials(user, PasswordFile.read(passwordFile)));
+            // A pipe, such as /dev/stdin under kubectl exec, can be read only once.
+            boolean isPipe = Files.exists(passwordFile) && !Files.isRegularFile(passwordFile);
+            return new MigrationConfig(new Credentials(
+                    user, isPipe ? PasswordFile.readOnce(passwordFile) : PasswordFile.read(passwordFile)));
         } catch (IllegalArgumentException e) {
             throw new GridConfigException("the owner's password: " + e.getMessage(), e);
         }

@@ -49,6 +49,19 @@ public record LostShards(Map<String, String> reasons) {
                 .toList();
     }
 
+    /** A restored shard knows only that these shards had no partitions at its moment. */
+    List<String> refusalsAfterRestore() {
+        return names().stream()
+                .sorted()
+                .map(shard -> "it was restored to a time when " + shard
+                        + " had no partitions, and that shard does not answer ("
+                        + reasons.get(shard)
+                        + "). Partitions may have moved there since, and their rows here would be old."
+                        + " Start it. If it is lost for good, accept the old rows with './grid shards remove " + shard
+                        + "'")
+                .toList();
+    }
+
     public static String advice(String shard) {
         return "The other shards say that it has no partitions, so the grid runs without it. Start it and migrate the schema,"
                 + " or run './grid shards remove " + shard + "'.";

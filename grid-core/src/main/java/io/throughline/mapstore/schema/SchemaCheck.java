@@ -5,6 +5,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
@@ -101,6 +102,13 @@ public final class SchemaCheck {
                                 tables.ofGrid(connection).stream())
                         .toList());
         CheckedGrid grid = agreed(config, sessions);
+        if (!sessions.lost().names().isEmpty()) {
+            refuse(
+                    sessions,
+                    (shard, connection) -> RestoreMarks.isUnserved(connection)
+                            ? sessions.lost().refusalsAfterRestore()
+                            : List.of());
+        }
         sessions.lost().warnings().forEach(warning -> log.warn("{}", warning));
         refuse(sessions, ofMember);
         refuse(

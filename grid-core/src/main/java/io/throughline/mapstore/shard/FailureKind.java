@@ -104,7 +104,7 @@ public enum FailureKind {
     /** Returns the advice for an operation that PostgreSQL keeps refusing. The classes 53 and 58 are those of a full or broken disk. */
     public static String wayOutOfRefusal(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
-        if (state.equals(MissingPartitions.REFUSED)) {
+        if (state.equals(MissingPartitions.REFUSED) || state.equals(RestoreMarks.COUNTERS_REFUSED)) {
             return "Try again after that.";
         }
         return state.startsWith("53") || state.startsWith("58")

@@ -44,6 +44,7 @@ class BackupPageTest {
             startGrid(site);
             try (Application application = new Application(site.members(), site.folder())) {
                 Instant target = backUpAndMakeAMistake(site, application);
+                assertThat(site.run(page.blocksOf("Rehearse"))).contains("throughline.kv.entries");
                 fetchSomeRows(site, application);
                 application.kv().put("order:17", "a second mistake");
                 restoreShard(site, application, target);
@@ -101,7 +102,7 @@ class BackupPageTest {
         assertThat(application.keys(put -> put.acknowledged().isAfter(down)))
                 .as("puts that were acknowledged without a standby")
                 .isEmpty();
-        assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
+        assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(nullif(address, '')) FROM throughline.writer"))
                 .isEqualTo("t|" + site.members().size());
         site.run(restore.subList(standbys, restore.size()));
         assertThat(site.onOperatorsMachine("""

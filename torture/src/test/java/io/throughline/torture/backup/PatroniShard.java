@@ -56,6 +56,22 @@ final class PatroniShard implements AutoCloseable {
     }
 
     void startNodes(String backups) throws IOException {
+        launchNodes(backups);
+        awaitQuorum();
+    }
+
+    /** Starts these nodes again with empty disks, and waits until the shard has no primary. */
+    void replaceMachines(List<String> nodes) throws IOException {
+        nodes.forEach(this::kill);
+        nodes.stream().map(folder::resolve).forEach(Tree::delete);
+        launchNodes("on");
+        until("the leader's lease has ended", () -> {
+            String list = on(nodes.get(0), "docker/patroni/run-patroni list || true");
+            return NODES.stream().allMatch(list::contains) && !list.contains("Leader");
+        });
+    }
+
+    private void launchNodes(String backups) throws IOException {
         for (String node : NODES) {
             if (!running.containsKey(node)) {
                 Map<String, String> names = names(node);
@@ -63,7 +79,6 @@ final class PatroniShard implements AutoCloseable {
                 running.put(node, shell.start(node, "docker/patroni/run-patroni", names));
             }
         }
-        awaitQuorum();
     }
 
     /** Stops the nodes in order, the primary last. */

@@ -157,6 +157,31 @@ class PatroniTest {
         }
     }
 
+    @Test
+    @Tag("soak")
+    void a_standby_that_is_ahead_of_the_archive_is_promoted_and_not_deleted() throws IOException {
+        try (PatroniShard shard = new PatroniShard()) {
+            shard.install();
+            shard.start("on");
+            shard.awaitBackup();
+            String primary = shard.primary();
+            List<String> standbys = shard.standbys();
+            String survivor = standbys.get(1);
+            shard.query(primary, "CREATE TABLE marks (mark text)");
+            shard.on(primary, RUN + "pgbackrest check; chmod -R a-w \"$BACKUP_DIR/archive\"");
+            mark(shard, "a");
+            shard.replaceMachines(List.of(primary, standbys.get(0)));
+            shard.on(primary, "chmod -R u+w \"$BACKUP_DIR/archive\"");
+
+            String promotion = "failover --force --candidate " + survivor;
+            assertThat(shard.on(primary, "if " + RUN + "restore latest; then exit 1; fi"))
+                    .contains(survivor + " has writes that the archive lacks", promotion);
+            shard.on(primary, RUN + promotion);
+            shard.awaitQuorum();
+            assertThat(marks(shard)).isEqualTo("a");
+        }
+    }
+
     private static void fetchSomeRows(PatroniShard shard) throws IOException {
         shard.onOperatorsMachine("grid put kv order:17 paid --config grid");
         Instant moment = mark(shard, "h");

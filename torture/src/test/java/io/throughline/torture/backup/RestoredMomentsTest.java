@@ -2,14 +2,8 @@ package io.throughline.torture.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.localpostgres.TemporaryFolder;
-import io.throughline.localpostgres.folder.Tree;
-import io.throughline.localpostgres.internal.PortClaims;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,27 +13,17 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RestoredMomentsTest {
 
-    private static final int FIRST_PORT = 24_750;
-
-    private final Path programs = Shell.debianPrograms();
-    private final Path folder = TemporaryFolder.create("moments-");
-    private final Shell shell = new Shell(folder, programs.toString());
-    private final PortClaims claims = new PortClaims();
-    private final List<Integer> ports = claims.take(2, List.of(), FIRST_PORT);
+    private final MarkedServer server = new MarkedServer();
+    private final Path folder = server.folder();
 
     @BeforeEach
     void createServer() throws IOException {
-        shell.install();
-        Files.writeString(
-                folder.resolve("moments.sh"), Files.readString(Path.of("src/test/resources/backup/moments.sh")));
-        run("create");
+        server.create();
     }
 
     @AfterEach
     void removeServer() {
-        Shell.killAllIn(folder);
-        Tree.delete(folder);
-        claims.close();
+        server.close();
     }
 
     @Test
@@ -121,12 +105,6 @@ class RestoredMomentsTest {
     }
 
     private String run(String steps) throws IOException {
-        return shell.asServer(
-                ". ./moments.sh\n" + steps,
-                Map.of(
-                        "PGPORT",
-                        ports.get(0).toString(),
-                        "COPY_PORT",
-                        ports.get(1).toString()));
+        return server.run(steps);
     }
 }

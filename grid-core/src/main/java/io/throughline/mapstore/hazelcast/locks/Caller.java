@@ -14,6 +14,7 @@ import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.shard.RestoreMarks;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -135,9 +136,7 @@ final class Caller {
                     return result.get();
                 }
             } catch (RuntimeException failure) {
-                if (CodedMessage.of(failure)
-                        .filter(coded -> LASTING.matcher(coded.code()).matches())
-                        .isPresent()) {
+                if (isLasting(failure)) {
                     throw failure;
                 }
                 if (last == null) {
@@ -157,6 +156,19 @@ final class Caller {
                 "[REFUSED SHARD_UNAVAILABLE] The grid has not served '" + key + "' for " + patience.toSeconds()
                         + " s. Check its status, and try again.",
                 last);
+    }
+
+    private static boolean isLasting(RuntimeException failure) {
+        return isRefusedSinceRestore(failure)
+                || CodedMessage.of(failure)
+                        .filter(coded -> LASTING.matcher(coded.code()).matches())
+                        .isPresent();
+    }
+
+    static boolean isRefusedSinceRestore(RuntimeException failure) {
+        return CodedMessage.of(failure)
+                .filter(coded -> coded.refused() && coded.story().contains("SQLState " + RestoreMarks.COUNTERS_REFUSED))
+                .isPresent();
     }
 
     /** The thread could wait for itself. Hazelcast refuses its own blocking calls there with the same exception. */

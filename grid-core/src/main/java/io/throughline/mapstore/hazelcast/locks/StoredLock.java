@@ -163,7 +163,9 @@ final class StoredLock extends StoredObject implements FencedLock {
             holds.record(register.key(), hold, 1);
             return after.fence();
         } catch (RuntimeException failure) {
-            releaseLater(hold);
+            if (!Caller.isRefusedSinceRestore(failure)) {
+                releaseLater(hold);
+            }
             throw failure;
         }
     }
