@@ -3,10 +3,7 @@ package io.throughline.torture.clients;
 import com.hazelcast.client.HazelcastClientNotActiveException;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.partition.MigrationListener;
-import com.hazelcast.partition.MigrationState;
 import com.hazelcast.partition.Partition;
-import com.hazelcast.partition.ReplicaMigrationEvent;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import io.throughline.admin.CurrentShards;
 import io.throughline.localmembers.MemberProcess;
@@ -23,6 +20,7 @@ import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.history.Whereabouts.Loss;
 import io.throughline.torture.history.Whereabouts.Stay;
 import io.throughline.torture.workload.KeyGroups;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Records the {@link Whereabouts} of the keys. It looks into each Java client's own table of partitions, because the clients disagree while
  * the network is cut. Thread-safe.
  */
-public final class ClusterWatch implements MigrationListener, AutoCloseable {
+public final class ClusterWatch implements AutoCloseable {
 
     private static final long OWNERS_EVERY_MILLIS = 200;
     private static final long SHARDS_EVERY_MILLIS = 2_000;
@@ -75,7 +74,7 @@ public final class ClusterWatch implements MigrationListener, AutoCloseable {
 
     /** @param moves whether partitions will move between shards */
     public void start(GridConfig config, boolean moves) {
-        observer.getPartitionService().addMigrationListener(this);
+        MigrationReports.send(observer, this::sawMigration);
         follow(OBSERVER, observer);
         sawShards(
                 ShardMap.initial(
@@ -179,26 +178,14 @@ public final class ClusterWatch implements MigrationListener, AutoCloseable {
                 : List.of();
     }
 
-    @Override
-    public void replicaMigrationCompleted(ReplicaMigrationEvent event) {
+    private void sawMigration(int partition, @Nullable UUID destination, Duration elapsed) {
         long now = clock.now();
-        migrations.add(new Stay(
-                event.getPartitionId(),
-                name(event.getDestination()),
-                now - TimeUnit.MILLISECONDS.toNanos(Math.max(0, event.getElapsedTime())),
-                now));
+        Member member = observer.getCluster().getMembers().stream()
+                .filter(each -> each.getUuid().equals(destination))
+                .findAny()
+                .orElse(null);
+        migrations.add(new Stay(partition, name(member), now - elapsed.toNanos(), now));
     }
-
-    @Override
-    public void replicaMigrationFailed(ReplicaMigrationEvent event) {
-        replicaMigrationCompleted(event);
-    }
-
-    @Override
-    public void migrationStarted(MigrationState state) {}
-
-    @Override
-    public void migrationFinished(MigrationState state) {}
 
     @Override
     public void close() {

@@ -102,7 +102,8 @@ class BackupPageTest {
         assertThat(application.keys(put -> put.acknowledged().isAfter(down)))
                 .as("puts that were acknowledged without a standby")
                 .isEmpty();
-        assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(nullif(address, '')) FROM throughline.writer"))
+        assertThat(site.query(
+                        site.primary(), "SELECT bool_and(fenced), count(nullif(address, '')) FROM throughline.writer"))
                 .isEqualTo("t|" + site.members().size());
         site.run(restore.subList(standbys, restore.size()));
         assertThat(site.onOperatorsMachine("""
