@@ -24,6 +24,7 @@ record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryEngin
         if (target.mode() != Target.TargetMode.LOCAL_NODE || !calls.isPlain(map)) {
             return hazelcasts.execute(query, target);
         }
+        repairs.followFills(map);
         try {
             QueryResult rows = new StoredQueryEngine(calls, hazelcasts).execute(query, target);
             return (T) (query.getIterationType() == IterationType.ENTRY ? new Snapshot(rows) : rows);

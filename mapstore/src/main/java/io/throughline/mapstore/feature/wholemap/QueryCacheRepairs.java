@@ -53,7 +53,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     private static final int KEYS_EACH_OPERATION = 32;
 
     /** More waiting keys than this are replaced by their whole partition, which bounds the heap. It is also the size of a scan's page. */
-    private static final int MOST_KEYS = 1_000;
+    static final int MOST_KEYS = 1_000;
 
     private record Place(String map, int partition) {}
 
@@ -70,6 +70,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     private final MapServiceContext context;
     private final Map<Place, Doubt> waiting = new ConcurrentHashMap<>();
     private final Set<Place> running = ConcurrentHashMap.newKeySet();
+    private final Map<Object, ChangesDuringFill> fills = new ConcurrentHashMap<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final ScheduledExecutorService thread =
             new ScheduledThreadPoolExecutor(1, Scanners.THREADS, new ThreadPoolExecutor.DiscardPolicy());
@@ -102,6 +103,16 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     /** Sends all rows of these partitions, to query caches that have no wrong ones. */
     void fill(String map, Collection<Integer> partitions) {
         partitions.forEach(partition -> note(new Place(map, partition), doubt -> doubt.mayLackAnyRow = true));
+    }
+
+    /** Must be called before the rows for a new query cache are read. */
+    void followFills(String map) {
+        for (var cache : RepublishOperation.publishersOf(map, context)) {
+            ChangesDuringFill changes = new ChangesDuringFill(map, cache, this, context);
+            if (!cache.getInfo().isPublishable() && fills.putIfAbsent(cache, changes) == null) {
+                changes.begin(this::later, () -> fills.remove(cache));
+            }
+        }
     }
 
     private void note(Place place, Consumer<Doubt> change) {
@@ -238,8 +249,12 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
             return CompletableFuture.completedFuture(true);
         }
         int next = Math.min(KEYS_EACH_OPERATION, keys.size());
-        CompletableFuture<?> first =
-                new RepublishOperation(place.map(), keys.subList(0, next)).start(engine, place.partition());
+        List<Data> some = keys.subList(0, next);
+        CompletableFuture<?> first = new RepublishOperation(
+                        place.map(),
+                        some,
+                        () -> fills.values().forEach(fill -> fill.note(place.map(), place.partition(), some)))
+                .start(engine, place.partition());
         return next == keys.size()
                 ? first
                 : first.thenCompose(done -> republish(place, keys.subList(next, keys.size())));

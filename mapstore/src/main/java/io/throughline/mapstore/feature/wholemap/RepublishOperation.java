@@ -27,10 +27,12 @@ import java.util.Map;
 final class RepublishOperation extends LocalOperation {
 
     private final List<Data> doubted;
+    private final Runnable beforeEvents;
     private final Map<Data, Data> values = new HashMap<>();
 
-    RepublishOperation(String map, List<Data> doubted) {
+    RepublishOperation(String map, List<Data> doubted, Runnable beforeEvents) {
         super(map);
+        this.beforeEvents = beforeEvents;
         this.doubted = doubted;
     }
 
@@ -70,6 +72,7 @@ final class RepublishOperation extends LocalOperation {
     /** Nobody knows which value a query cache has. It takes an update of a key that it lacks, and ignores the removal of one. */
     @SuppressWarnings("unchecked") // Hazelcast returns the raw type.
     private void publish() {
+        beforeEvents.run();
         for (PartitionAccumulatorRegistry cache : publishersOf(name, mapServiceContext)) {
             for (Data key : doubted) {
                 Data value = values.get(key);

@@ -30,7 +30,10 @@ import io.throughline.mapstore.hazelcast.node.RawEntries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -239,6 +242,49 @@ class PlainWholeMapTest {
                 assertThat(cache.keySet()).hasSize(9).contains("k1").doesNotContain("k0", "k2"));
         map.evictAll();
         soon().until(cache::isEmpty);
+    }
+
+    /** The fill stops at one row, until the query cache has heard of the changes. Hazelcast sends them after up to 5 s. */
+    @Test
+    void changes_during_a_slow_fill_are_not_overwritten_by_its_older_rows() throws Exception {
+        IMap<String, String> map = filled("client", "slow");
+        Set<String> heard = ConcurrentHashMap.newKeySet();
+        EntryAdapter<String, String> listener = new EntryAdapter<>() {
+            @Override
+            public void onEntryEvent(EntryEvent<String, String> event) {
+                heard.add(event.getKey());
+            }
+        };
+        map.set("stop", "here");
+        CompletableFuture<QueryCache<String, String>> filling =
+                CompletableFuture.supplyAsync(() -> map.getQueryCache("slow", listener, new Stopping(), true));
+        try {
+            soon().until(() -> Stopping.SEEN.size() > 3 && Stopping.SEEN.contains("stop"));
+            List<String> read =
+                    Stopping.SEEN.stream().filter(ENTRIES::containsKey).toList();
+            map.set(read.get(0), "through a member");
+            onShards("UPDATE app.entries SET value = 'direct' WHERE key = '%s' AND map = '%s'"
+                    .formatted(read.get(1), map.getName()));
+            Evictor.of(client).evict(map.getName(), read.get(1)).join();
+            map.delete(read.get(2));
+            soon().atMost(Duration.ofSeconds(30)).until(() -> heard.containsAll(read.subList(0, 2)));
+        } finally {
+            Stopping.GO_ON.complete(true);
+        }
+
+        QueryCache<String, String> cache = filling.get();
+        soon().untilAsserted(() -> assertThat(cache.getAll(cache.keySet())).isEqualTo(map.getAll(map.keySet())));
+    }
+
+    private record Stopping() implements Predicate<String, String> {
+        static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+        static final CompletableFuture<Boolean> GO_ON = new CompletableFuture<>();
+
+        @Override
+        public boolean apply(Map.Entry<String, String> entry) {
+            SEEN.add(entry.getKey());
+            return !entry.getKey().equals("stop") || GO_ON.join();
+        }
     }
 
     @Test
