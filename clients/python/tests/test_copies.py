@@ -43,6 +43,12 @@ def test_a_reply_has_one_meaning(kind: Kind, said: Reply, deadline: int, expecte
     assert verdict(write(kind), said, deadline, NEVER, SKEW, must_be_guarded=True) is expected
 
 
+@pytest.mark.parametrize("attempts, expected", [((7, NOW), Verdict.ALTERED), ((2, NOW, 7, NOW - 1), Verdict.WRITTEN)])
+def test_another_value_is_blamed_on_a_trigger_only_if_no_other_write_has_followed(attempts, expected):
+    said = Reply(True, NOW, None, attempts, NOW, Obstacle.NONE, intercepted=True, durable=True)
+    assert verdict(write(Kind.PUT), said, NOW, NEVER, SKEW, must_be_guarded=True) is expected
+
+
 def test_whoever_chooses_availability_writes_without_replication():
     assert verdict(write(Kind.PUT), reply(guarded=False), NOW, NEVER, SKEW, must_be_guarded=False) is Verdict.CHANGED
 

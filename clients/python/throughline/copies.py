@@ -136,8 +136,8 @@ def verdict(
 ) -> Verdict:
     """Takes when the first copy was sent that may have been taken; NEVER where there is none."""
     if reply.taken:
-        # If an earlier copy was taken, other writes may have followed it.
-        taken_now = reply.not_before == deadline
+        # If an earlier copy was taken, other writes may have followed it, even with the same deadline.
+        taken_now = reply.not_before == deadline and write.id in reply.attempts[:1]
         return Verdict.ALTERED if taken_now and _is_altered(write, reply) else Verdict.WRITTEN
     if must_be_guarded and reply.obstacle is not Obstacle.NONE:
         return Verdict.NOT_REPLICATED

@@ -57,8 +57,8 @@ enum Verdict {
             Duration maxClockSkew,
             boolean mustBeGuarded) {
         if (reply.taken()) {
-            // If an earlier copy was taken, other writes may have followed it.
-            boolean takenNow = reply.notBefore() == deadline;
+            // If an earlier copy was taken, other writes may have followed it, even with the same deadline.
+            boolean takenNow = reply.notBefore() == deadline && reply.attempts().indexOf(write.id()) == 0;
             return takenNow && isAltered(write, reply) ? ALTERED : WRITTEN;
         }
         if (mustBeGuarded && reply.obstacle() != Obstacle.NONE) {

@@ -15,6 +15,7 @@ import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.open.Tables;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,16 @@ class VerdictTest {
         for (Kind kind : Kind.values()) {
             assertThat(verdict(kind, reply(true, NOW + 5, "other"), NOW)).isEqualTo(Verdict.WRITTEN);
         }
+    }
+
+    @Test
+    void another_value_is_blamed_on_a_trigger_only_if_no_other_write_has_followed() {
+        Function<List<Long>, DirectReply> after =
+                attempts -> new DirectReply(true, NOW, null, attempts, NOW, Obstacle.NONE, true, false, true);
+
+        assertThat(verdict(Kind.PUT, after.apply(List.of(7L, NOW)), NOW)).isEqualTo(Verdict.ALTERED);
+        assertThat(verdict(Kind.PUT, after.apply(List.of(2L, NOW, 7L, NOW - 1)), NOW))
+                .isEqualTo(Verdict.WRITTEN);
     }
 
     @Test
