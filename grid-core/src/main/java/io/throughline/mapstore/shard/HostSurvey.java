@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,10 @@ final class HostSurvey {
     private final Function<HostAndPort, DataSource> sources;
     private final Map<HostAndPort, Question> questions = new HashMap<>();
 
+    // A monitor would pin a virtual thread while it waits.
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition answered = lock.newCondition();
+
     HostSurvey(ShardConfig shard, Function<HostAndPort, DataSource> sources) {
         this.shard = shard;
         this.sources = sources;
@@ -62,31 +68,36 @@ final class HostSurvey {
      *
      * @param replaced a host that is known to be a former primary. A failover must not wait for it.
      */
-    synchronized Map<HostAndPort, HostHistory> beside(
-            HostAndPort primary, HostHistory history, @Nullable HostAndPort replaced) throws InterruptedException {
-        List<HostAndPort> others =
-                shard.hosts().stream().filter(host -> !host.equals(primary)).toList();
-        Map<HostAndPort, Question> asked = new HashMap<>();
-        others.forEach(host -> asked.put(host, ask(host)));
-        Question ofReplaced = asked.get(replaced);
-        if (ofReplaced != null && ofReplaced.open) {
-            ofReplaced.silent = true;
-        }
-        while (true) {
-            Map<HostAndPort, HostHistory> answers = new HashMap<>();
-            long wait = 0;
-            for (Map.Entry<HostAndPort, Question> each : asked.entrySet()) {
-                Question question = each.getValue();
-                if (question.answer != null) {
-                    answers.put(each.getKey(), question.answer);
-                } else if (question.open && !question.silent) {
-                    wait = Math.max(wait, question.asked + PATIENCE_NANOS - System.nanoTime());
+    Map<HostAndPort, HostHistory> beside(HostAndPort primary, HostHistory history, @Nullable HostAndPort replaced)
+            throws InterruptedException {
+        lock.lock();
+        try {
+            List<HostAndPort> others =
+                    shard.hosts().stream().filter(host -> !host.equals(primary)).toList();
+            Map<HostAndPort, Question> asked = new HashMap<>();
+            others.forEach(host -> asked.put(host, ask(host)));
+            Question ofReplaced = asked.get(replaced);
+            if (ofReplaced != null && ofReplaced.open) {
+                ofReplaced.silent = true;
+            }
+            while (true) {
+                Map<HostAndPort, HostHistory> answers = new HashMap<>();
+                long wait = 0;
+                for (Map.Entry<HostAndPort, Question> each : asked.entrySet()) {
+                    Question question = each.getValue();
+                    if (question.answer != null) {
+                        answers.put(each.getKey(), question.answer);
+                    } else if (question.open && !question.silent) {
+                        wait = Math.max(wait, question.asked + PATIENCE_NANOS - System.nanoTime());
+                    }
                 }
+                if (wait == 0 || history.leadsMostOf(shard.hosts().size(), answers.values())) {
+                    return answers;
+                }
+                var unused = answered.awaitNanos(wait);
             }
-            if (wait == 0 || history.leadsMostOf(shard.hosts().size(), answers.values())) {
-                return answers;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, wait);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -114,11 +125,16 @@ final class HostSurvey {
         }
     }
 
-    private synchronized void close(Question question, @Nullable HostHistory answer) {
-        question.open = false;
-        question.closed = System.nanoTime();
-        question.answer = answer;
-        question.silent = answer == null && question.closed - question.asked >= SILENT_NANOS;
-        notifyAll();
+    private void close(Question question, @Nullable HostHistory answer) {
+        lock.lock();
+        try {
+            question.open = false;
+            question.closed = System.nanoTime();
+            question.answer = answer;
+            question.silent = answer == null && question.closed - question.asked >= SILENT_NANOS;
+            answered.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 }

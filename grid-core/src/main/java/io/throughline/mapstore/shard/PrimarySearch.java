@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ final class PrimarySearch {
     private final NewestPrimary newest;
     private final Set<HostAndPort> awaited = new HashSet<>();
     private final Map<HostAndPort, SQLException> failures = new HashMap<>();
+
+    // A monitor would pin a virtual thread while it waits.
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition answered = lock.newCondition();
     private @Nullable Connection found;
     private boolean ended;
 
@@ -43,7 +49,8 @@ final class PrimarySearch {
         this.newest = newest;
     }
 
-    synchronized Connection run() throws SQLException {
+    Connection run() throws SQLException {
+        lock.lock();
         try {
             ask(newest.host());
             long nextRound = System.nanoTime() + ROUND_NANOS;
@@ -59,7 +66,7 @@ final class PrimarySearch {
                             .filter(host -> !failures.containsKey(host))
                             .forEach(this::ask);
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, nextRound - System.nanoTime());
+                var unused = answered.awaitNanos(nextRound - System.nanoTime());
             }
             return found;
         } catch (InterruptedException e) {
@@ -70,10 +77,11 @@ final class PrimarySearch {
             throw new SQLException("the search for the primary of " + shard.name() + " was interrupted", "08001", e);
         } finally {
             ended = true;
+            lock.unlock();
         }
     }
 
-    private synchronized void ask(HostAndPort host) {
+    private void ask(HostAndPort host) {
         if (awaited.add(host)) {
             Daemons.start("throughline-" + shard.name() + "-connect", () -> connect(host));
         }
@@ -104,18 +112,28 @@ final class PrimarySearch {
         }
     }
 
-    private synchronized boolean offer(Connection primary) {
-        if (ended || found != null) {
-            return false;
+    private boolean offer(Connection primary) {
+        lock.lock();
+        try {
+            if (ended || found != null) {
+                return false;
+            }
+            found = primary;
+            answered.signal();
+            return true;
+        } finally {
+            lock.unlock();
         }
-        found = primary;
-        notifyAll();
-        return true;
     }
 
-    private synchronized void failed(HostAndPort host, SQLException failure) {
-        awaited.remove(host);
-        failures.put(host, failure);
-        notifyAll();
+    private void failed(HostAndPort host, SQLException failure) {
+        lock.lock();
+        try {
+            awaited.remove(host);
+            failures.put(host, failure);
+            answered.signal();
+        } finally {
+            lock.unlock();
+        }
     }
 }

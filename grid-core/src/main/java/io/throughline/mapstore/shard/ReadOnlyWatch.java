@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +32,10 @@ final class ReadOnlyWatch {
 
     private final DataSource primary;
     private final long searchHoldsNanos;
+
+    // A monitor would pin a virtual thread while it waits.
+    private final ReentrantLock lock = new ReentrantLock();
+
     private volatile @Nullable Long sinceNanos;
     private long searchedNanos = System.nanoTime() - ONE_HOST_NANOS;
     private Optional<String> found = Optional.empty();
@@ -65,17 +70,22 @@ final class ReadOnlyWatch {
         return Optional.of(Duration.ofNanos(since == null ? 0 : now - since));
     }
 
-    private synchronized Optional<String> search(long askedNanos) {
-        if (askedNanos - searchedNanos >= searchHoldsNanos) {
-            searchedNanos = System.nanoTime();
-            found = Optional.empty();
-            try (Connection fresh = primary.getConnection()) {
-                found = readOnlyServer(fresh);
-            } catch (SQLException e) {
-                log.debug("A read-only primary was not found again, and the pool's next connect will say why", e);
+    private Optional<String> search(long askedNanos) {
+        lock.lock();
+        try {
+            if (askedNanos - searchedNanos >= searchHoldsNanos) {
+                searchedNanos = System.nanoTime();
+                found = Optional.empty();
+                try (Connection fresh = primary.getConnection()) {
+                    found = readOnlyServer(fresh);
+                } catch (SQLException e) {
+                    log.debug("A read-only primary was not found again, and the pool's next connect will say why", e);
+                }
             }
+            return found;
+        } finally {
+            lock.unlock();
         }
-        return found;
     }
 
     private static Optional<String> readOnlyServer(Connection connection) throws SQLException {

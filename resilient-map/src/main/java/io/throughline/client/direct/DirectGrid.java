@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ public final class DirectGrid implements AutoCloseable {
     private final @Nullable RightsWatch rights;
 
     private final Map<String, GridMapConfig> userTables = new ConcurrentHashMap<>();
+
+    /** The map's own computeIfAbsent would pin a virtual thread while it waits for the shard. */
+    private final Map<String, Lock> lookUps = new ConcurrentHashMap<>();
 
     private DirectGrid(GridConfig config, ClientShards shards, @Nullable RightsWatch rights) {
         this.config = config;
@@ -99,8 +104,7 @@ public final class DirectGrid implements AutoCloseable {
                             + " Use getCPSubsystem() instead.");
         }
         GridMapConfig declared = config.map(name).orElseThrow(() -> new GridConfigException(missing(name)));
-        GridMapConfig map =
-                declared.hasUserTable() ? userTables.computeIfAbsent(name, absent -> lookUp(declared)) : declared;
+        GridMapConfig map = declared.hasUserTable() ? lookedUp(declared) : declared;
         Table table = Tables.of(map);
         Class<?> expected = table.keyType().javaType();
         if (keyClass != expected && !table.keyType().isSerialized()) {
@@ -110,6 +114,21 @@ public final class DirectGrid implements AutoCloseable {
                     + "\", " + expected.getSimpleName() + ".class).");
         }
         return new DirectMap(table, this);
+    }
+
+    private GridMapConfig lookedUp(GridMapConfig declared) {
+        Lock lock = lookUps.computeIfAbsent(declared.name(), absent -> new ReentrantLock());
+        lock.lock();
+        try {
+            GridMapConfig map = userTables.get(declared.name());
+            if (map == null) {
+                map = lookUp(declared);
+                userTables.put(declared.name(), map);
+            }
+            return map;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private GridMapConfig lookUp(GridMapConfig declared) {

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PgConnection;
 
@@ -17,11 +19,11 @@ final class UncheckedSessions {
     /** The driver changes a socket's timeout while it looks at it. Its own lock does not keep these methods out meanwhile. */
     private static final Set<String> USING_THE_TIMEOUT = Set.of("getNetworkTimeout", "setNetworkTimeout", "isValid");
 
-    private final Map<PgConnection, Object> timeoutLocks = new ConcurrentHashMap<>();
+    private final Map<PgConnection, Lock> timeoutLocks = new ConcurrentHashMap<>();
 
     /** Returns the connection to use in its place. */
     Connection add(Connection connection) throws SQLException {
-        Object lock = new Object();
+        Lock lock = new ReentrantLock(); // A monitor would pin a virtual thread during isValid.
         timeoutLocks.keySet().removeIf(earlier -> earlier.getQueryExecutor().isClosed());
         timeoutLocks.put(connection.unwrap(PgConnection.class), lock);
         return (Connection) Proxy.newProxyInstance(
@@ -29,8 +31,11 @@ final class UncheckedSessions {
                     if (!USING_THE_TIMEOUT.contains(method.getName())) {
                         return call(connection, method, arguments);
                     }
-                    synchronized (lock) {
+                    lock.lock();
+                    try {
                         return call(connection, method, arguments);
+                    } finally {
+                        lock.unlock();
                     }
                 });
     }
@@ -54,15 +59,16 @@ final class UncheckedSessions {
 
     /** Tells whether the server has ended one of them. This looks at their sockets, and sends nothing. */
     boolean anyHasEnded() {
-        for (Map.Entry<PgConnection, Object> session : timeoutLocks.entrySet()) {
-            synchronized (session.getValue()) {
-                try {
-                    if (!session.getKey().isClosed()) {
-                        session.getKey().getNotifications();
-                    }
-                } catch (SQLException ended) {
-                    return true;
+        for (Map.Entry<PgConnection, Lock> session : timeoutLocks.entrySet()) {
+            session.getValue().lock();
+            try {
+                if (!session.getKey().isClosed()) {
+                    session.getKey().getNotifications();
                 }
+            } catch (SQLException ended) {
+                return true;
+            } finally {
+                session.getValue().unlock();
             }
         }
         return false;
