@@ -17,6 +17,20 @@ public final class LocksExtension extends TlsExtension {
 
     private volatile Runnable onShutdown = () -> {};
 
+    /** Clients before 5.5 have locks of their own, which a grid does not serve, and no place to replace them. */
+    @Override
+    public void beforeStart(HazelcastClientInstanceImpl instance) {
+        try {
+            var unused = Class.forName("com.hazelcast.client.config.ClusterRoutingConfig");
+        } catch (ClassNotFoundException older) {
+            throw new InvalidConfigurationException(
+                    "The jar grid-locks needs Hazelcast 5.5.0 or newer, and this client has "
+                            + BuildInfoProvider.getBuildInfo().getVersion()
+                            + ". Name a newer com.hazelcast:hazelcast in your build, or remove that jar.");
+        }
+        super.beforeStart(instance);
+    }
+
     @Override
     public CPSubsystem createCPSubsystem(HazelcastClientInstanceImpl instance) {
         if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
@@ -31,11 +45,21 @@ public final class LocksExtension extends TlsExtension {
     /** This is the only hook of a shutdown that runs while the client can still send. */
     @Override
     public ProxySessionManager createProxySessionManager(HazelcastClientInstanceImpl instance) {
-        return new StubProxySessionManager() {
-            @Override
-            public void shutdownAndAwait() {
-                onShutdown.run();
-            }
-        };
+        return ShutdownHook.of(() -> onShutdown.run());
+    }
+
+    /** The JVM loads this class only when it is used, so an older client gets as far as {@link #beforeStart}. */
+    private static final class ShutdownHook {
+
+        private ShutdownHook() {}
+
+        static ProxySessionManager of(Runnable hook) {
+            return new StubProxySessionManager() {
+                @Override
+                public void shutdownAndAwait() {
+                    hook.run();
+                }
+            };
+        }
     }
 }

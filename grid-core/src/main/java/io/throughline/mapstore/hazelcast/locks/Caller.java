@@ -20,13 +20,17 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** One client's or member's access to the map, with its identity, its threads and its rule for retries. Thread-safe. */
@@ -53,6 +57,12 @@ final class Caller {
             Daemons.named("throughline-locks"),
             new ThreadPoolExecutor.CallerRunsPolicy());
 
+    /** Runs the steps of {@link Wait}s. Unlike the workers, it never hands one back to the waiting thread. */
+    private final Executor steps = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 2, TimeUnit.SECONDS, new SynchronousQueue<>(), Daemons.named("throughline-locks"));
+
+    private final Semaphore roomForSteps = new Semaphore(MAX_THREADS, true);
+
     private volatile boolean closed;
 
     Caller(HazelcastInstance hazelcast, Duration patience) {
@@ -71,6 +81,15 @@ final class Caller {
 
     Executor workers() {
         return workers;
+    }
+
+    /** Returns false if too many steps are under way until the deadline. Otherwise {@link #runStep} must follow. */
+    boolean reserveStep(Deadline deadline) throws InterruptedException {
+        return roomForSteps.tryAcquire(deadline.nanosLeft(), TimeUnit.NANOSECONDS);
+    }
+
+    <T> CompletableFuture<T> runStep(Supplier<T> step) {
+        return CompletableFuture.supplyAsync(step, steps).whenComplete((result, failure) -> roomForSteps.release());
     }
 
     /** Tells whether Hazelcast sends a write again after a lost answer, so that even its {@code false} proves nothing. */
@@ -113,12 +132,16 @@ final class Caller {
 
     /** As {@link #retry}, for a call that always has a result. */
     <T> T ask(String key, Function<IMap<String, String>, T> call) {
-        refusePartitionThread();
-        return retry(key, map -> Optional.of(call.apply(map)));
+        return ask(key, call, () -> false);
     }
 
-    /** Repeats a step until it has a result, fails for a lasting reason, or has used up the patience. */
-    <T> T retry(String key, Function<IMap<String, String>, Optional<T>> step) {
+    <T> T ask(String key, Function<IMap<String, String>, T> call, BooleanSupplier isAbandoned) {
+        refusePartitionThread();
+        return retry(key, map -> Optional.of(call.apply(map)), isAbandoned);
+    }
+
+    /** Repeats a step until it has a result, fails for a lasting reason, has used up the patience, or nobody waits for it. */
+    <T> T retry(String key, Function<IMap<String, String>, Optional<T>> step, BooleanSupplier isAbandoned) {
         Deadline deadline = Deadline.after(patience);
         RuntimeException last = null;
         long pause = 1;
@@ -151,7 +174,7 @@ final class Caller {
                     Thread.currentThread().interrupt();
                 }
             }
-        } while (!deadline.hasPassed());
+        } while (!deadline.hasPassed() && !isAbandoned.getAsBoolean());
         throw new HazelcastException(
                 "[REFUSED SHARD_UNAVAILABLE] The grid has not served '" + key + "' for " + patience.toSeconds()
                         + " s. Check its status, and try again.",

@@ -1,6 +1,9 @@
 package io.throughline.mapstore.hazelcast.locks;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -14,24 +17,34 @@ final class Holds {
     private record Owner(String key, Thread thread) {}
 
     private final Caller caller;
-    private final AtomicReference<Session> session = new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<Session>> session = new AtomicReference<>();
     private final Map<Owner, Hold> holds = new ConcurrentHashMap<>();
 
     Holds(Caller caller) {
         this.caller = caller;
     }
 
-    /** Returns a living session. Threads do not wait for each other here, or their patience would add up in an outage. */
+    /** Returns a living session. Threads that need one at the same time share the try, so their patience does not add up in an outage. */
     Session session() {
         while (true) {
-            Session current = session.get();
-            if (current != null && current.isAlive()) {
-                return current;
+            CompletableFuture<Session> current = session.get();
+            if (current != null && Register.join(current).isAlive()) {
+                return current.join();
             }
-            Session opened = Session.open(caller);
-            if (!session.compareAndSet(current, opened)) {
-                opened.close();
+            CompletableFuture<Session> next = new CompletableFuture<>();
+            if (session.compareAndSet(current, next)) {
+                open(next);
             }
+        }
+    }
+
+    private void open(CompletableFuture<Session> next) {
+        try {
+            next.complete(Session.open(caller));
+        } catch (RuntimeException | Error failure) {
+            session.compareAndSet(next, null);
+            next.completeExceptionally(failure);
+            throw failure;
         }
     }
 
@@ -47,10 +60,21 @@ final class Holds {
                 (owner, old) -> count == 0 ? null : new Hold(hold.session(), hold.id(), count));
     }
 
+    /** Forgets and returns the holds of this thread, and of threads that have ended. */
+    List<Hold> takeOwnAndOrphaned(String key) {
+        return holds.keySet().stream()
+                .filter(owner -> owner.key().equals(key)
+                        && (owner.thread().equals(Thread.currentThread())
+                                || !owner.thread().isAlive()))
+                .map(holds::remove)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     void close() {
-        Session last = session.getAndSet(null);
+        CompletableFuture<Session> last = session.getAndSet(null);
         if (last != null) {
-            last.close();
+            var unused = last.thenAccept(Session::close);
         }
     }
 }

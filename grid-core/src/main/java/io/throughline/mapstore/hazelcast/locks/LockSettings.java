@@ -31,7 +31,7 @@ public final class LockSettings {
         attributes.keySet().removeIf(name -> name.startsWith("throughline.locks."));
         if (grid.map(LocksMap.NAME).isPresent()) {
             CPSubsystemConfig given = member.getCPSubsystemConfig();
-            attributes.put(SESSION_SECONDS, Integer.toString(given.getSessionTimeToLiveSeconds()));
+            attributes.put(SESSION_SECONDS, Integer.toString(SessionTime.secondsOf(member)));
             attributes.put(HEARTBEAT_SECONDS, Integer.toString(given.getSessionHeartbeatIntervalSeconds()));
             given.getLockConfigs()
                     .forEach(

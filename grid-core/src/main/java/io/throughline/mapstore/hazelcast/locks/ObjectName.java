@@ -24,7 +24,10 @@ record ObjectName(String object, String group) {
 
     /** The key has no {@code @}, because callers with Hazelcast's {@code StringPartitioningStrategy} would send it to another partition. */
     String key(String kind) {
-        String name = group.equals(DEFAULT_GROUP) ? object : object + "@" + group;
-        return kind + ":" + name.replace("%", "%25").replace("@", "%40");
+        return kind + ":" + text().replace("%", "%25").replace("@", "%40");
+    }
+
+    String text() {
+        return group.equals(DEFAULT_GROUP) ? object : object + "@" + group;
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +65,8 @@ final class Register {
     }
 
     /** Returns a recent state, which may be out of date or not durable. */
-    String peek() {
-        String text = caller.ask(key, this::read);
+    String peek(BooleanSupplier isAbandoned) {
+        String text = caller.ask(key, this::read, isAbandoned);
         lastSeen = text;
         return parse(text).state();
     }
@@ -83,8 +84,13 @@ final class Register {
                 caller.workers().execute(this::runBatches);
             }
         }
+        return join(call.answer());
+    }
+
+    /** Throws what the work has thrown. */
+    static <T> T join(CompletableFuture<T> work) {
         try {
-            return call.answer().join();
+            return work.join();
         } catch (CompletionException wrapped) {
             throw wrapped.getCause() instanceof RuntimeException cause ? cause : wrapped;
         }
@@ -184,7 +190,7 @@ final class Register {
 
         void run() {
             try {
-                caller.retry(key, this::tryInTurn).forEach(Runnable::run);
+                caller.retry(key, this::tryInTurn, () -> false).forEach(Runnable::run);
             } catch (Throwable failure) {
                 lastSeen = null;
                 fail(doubtful == NONE ? failure : unknown(failure));

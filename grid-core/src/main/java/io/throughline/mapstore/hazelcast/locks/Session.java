@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,11 +52,11 @@ final class Session {
     }
 
     /** Unlike a get, {@code containsKey} leaves no copy in a Near Cache. */
-    static boolean exists(Caller caller, String id) {
-        return caller.ask(keyOf(id), map -> map.containsKey(keyOf(id)));
+    static boolean exists(Caller caller, String id, BooleanSupplier isAbandoned) {
+        return caller.ask(keyOf(id), map -> map.containsKey(keyOf(id)), isAbandoned);
     }
 
-    private static String keyOf(String id) {
+    static String keyOf(String id) {
         return "session:" + id;
     }
 

@@ -6,13 +6,19 @@ import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.cp.lock.exception.LockAcquireLimitReachedException;
 import com.hazelcast.cp.lock.exception.LockOwnershipLostException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A reentrant lock with fences. The entry decides who holds it, and each call of a holder checks that entry. A lock whose session has
@@ -23,9 +29,13 @@ import java.util.function.UnaryOperator;
  */
 final class StoredLock extends StoredObject implements FencedLock {
 
-    private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+    private static final Logger log = LoggerFactory.getLogger(StoredLock.class);
+
     private static final Duration LONG_WAIT = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(50);
+
+    /** What a try has gained for the waiting thread. */
+    private record Grant(Holds.Hold hold, long fence) {}
 
     private final Caller caller;
     private final Holds holds;
@@ -46,12 +56,12 @@ final class StoredLock extends StoredObject implements FencedLock {
 
     @Override
     public long lockAndGetFence() {
-        return withinLimit(tryLockAndGetFence(FOR_EVER.toNanos(), TimeUnit.NANOSECONDS));
+        return withinLimit(acquireUninterruptibly(Wait.endless(caller)));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        withinLimit(acquire(Deadline.after(FOR_EVER)));
+        withinLimit(acquire(Wait.untilInterrupted(caller)));
     }
 
     private long withinLimit(long fence) {
@@ -79,89 +89,112 @@ final class StoredLock extends StoredObject implements FencedLock {
 
     @Override
     public long tryLockAndGetFence(long time, TimeUnit unit) {
-        Deadline deadline = Deadline.after(Duration.ofNanos(unit.toNanos(Math.max(0, time))));
-        boolean interrupted = false;
+        return acquireUninterruptibly(Wait.atMost(caller, unit.toNanos(time)));
+    }
+
+    private long acquireUninterruptibly(Wait wait) {
         try {
-            while (true) {
-                try {
-                    return acquire(deadline);
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            return acquire(wait);
+        } catch (InterruptedException e) {
+            throw new AssertionError("This wait keeps its interrupts for later.", e);
         }
     }
 
-    private long acquire(Deadline deadline) throws InterruptedException {
+    private long acquire(Wait wait) throws InterruptedException {
         Caller.refusePartitionThread();
         Holds.Hold hold = holds.ofThisThread(register.key());
-        if (hold != null) {
-            return enterAgain(hold);
-        }
-        if (!queue.tryAcquire(deadline.nanosLeft(), TimeUnit.NANOSECONDS)) {
-            return request(endedSessionOf(peek()), false);
-        }
         try {
-            return poll(deadline);
-        } finally {
-            queue.release();
+            return hold == null ? enter(wait) : enterAgain(hold, wait);
+        } catch (InterruptedException e) {
+            abandon(wait);
+            throw e;
+        } catch (TimeoutException e) {
+            abandon(wait);
+            log.warn(
+                    "tryLock has not taken '{}', because the grid had not answered {} s after its time. The lock may be free.",
+                    this,
+                    Wait.GRACE.toSeconds());
+            return INVALID_FENCE;
         }
     }
 
-    private long enterAgain(Holds.Hold hold) {
-        int limit = caller.ask(register.key(), map -> {
-            FencedLockConfig settings = caller.settings().findLockConfig(getName());
-            return settings == null ? 0 : settings.getLockAcquireLimit();
-        });
+    private void abandon(Wait wait) {
+        Holds.Hold requested = wait.abandon();
+        if (requested != null) {
+            // If all workers are busy, the release runs on the thread that asks for it.
+            Daemons.start("throughline-locks", () -> release(requested));
+        }
+    }
+
+    /** An abandoned step may still store its count. The holder's next call corrects that. */
+    private long enterAgain(Holds.Hold hold, Wait wait) throws InterruptedException, TimeoutException {
+        int limit = wait.run(() -> caller.ask(register.key(), map -> acquireLimit(), wait::isAbandoned));
         boolean allowed = limit == 0 || hold.count() < limit;
-        long fence = confirm(hold, hold.count() + (allowed ? 1 : 0));
+        int count = hold.count() + (allowed ? 1 : 0);
+        long fence = noteCount(hold, count, wait.run(() -> storeCount(hold, count)));
         return allowed ? fence : INVALID_FENCE;
     }
 
-    private long poll(Deadline deadline) throws InterruptedException {
-        Deadline calm = Deadline.after(LONG_WAIT);
-        for (long pause = TimeUnit.MILLISECONDS.toNanos(2); ; pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos())) {
-            released.drainPermits();
-            LockState seen = peek();
-            String ended = endedSessionOf(seen);
-            boolean last = deadline.hasPassed();
-            boolean urgent = !last
-                    && calm.hasPassed()
-                    && !seen.wanted()
-                    && !seen.session().startsWith(caller.id());
-            if (last || (seen.without(ended).isFree() ? othersTurn.hasPassed() : urgent)) {
-                long fence = request(ended, urgent);
-                if (fence != INVALID_FENCE || last) {
-                    return fence;
-                }
+    private int acquireLimit() {
+        FencedLockConfig settings = caller.settings().findLockConfig(getName());
+        return settings == null ? 0 : settings.getLockAcquireLimit();
+    }
+
+    private long enter(Wait wait) throws InterruptedException, TimeoutException {
+        // After a timeout here, the poll makes just its last try.
+        boolean isFirst = wait.await(() -> queue.tryAcquire(wait.time().nanosLeft(), TimeUnit.NANOSECONDS));
+        try {
+            Optional<Grant> grant = poll(wait);
+            grant.ifPresent(granted -> holds.record(register.key(), granted.hold(), 1));
+            return grant.map(Grant::fence).orElse(INVALID_FENCE);
+        } finally {
+            if (isFirst) {
+                queue.release();
             }
-            var unused = released.tryAcquire(Math.min(pause, deadline.nanosLeft()), TimeUnit.NANOSECONDS);
         }
     }
 
-    private LockState peek() {
-        return LockState.parse(register.peek());
+    private Optional<Grant> poll(Wait wait) throws InterruptedException, TimeoutException {
+        Deadline calm = Deadline.after(LONG_WAIT);
+        for (long pause = TimeUnit.MILLISECONDS.toNanos(2); ; pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos())) {
+            released.drainPermits();
+            boolean last = wait.time().hasPassed();
+            Optional<Grant> grant = wait.run(() -> tryOnce(wait, last, calm.hasPassed()));
+            if (grant.isPresent() || last) {
+                return grant;
+            }
+            long nanos = Math.min(pause, wait.time().nanosLeft());
+            var unused = wait.await(() -> released.tryAcquire(nanos, TimeUnit.NANOSECONDS));
+        }
+    }
+
+    private Optional<Grant> tryOnce(Wait wait, boolean last, boolean hasWaitedLong) {
+        LockState seen = LockState.parse(register.peek(wait::isAbandoned));
+        String ended = endedSessionOf(seen, wait::isAbandoned);
+        boolean urgent =
+                !last && hasWaitedLong && !seen.wanted() && !seen.session().startsWith(caller.id());
+        boolean asks = last || (seen.without(ended).isFree() ? othersTurn.hasPassed() : urgent);
+        return asks && !wait.isAbandoned() ? request(wait, ended, urgent) : Optional.empty();
     }
 
     /** Returns an empty text if the lock is free or its holder is alive. */
-    private String endedSessionOf(LockState lock) {
-        return lock.isFree() || Session.exists(caller, lock.session()) ? "" : lock.session();
+    private String endedSessionOf(LockState lock, BooleanSupplier isAbandoned) {
+        return lock.isFree() || Session.exists(caller, lock.session(), isAbandoned) ? "" : lock.session();
     }
 
-    private long request(String endedSession, boolean urgent) {
+    private Optional<Grant> request(Wait wait, String endedSession, boolean urgent) {
         Session session = holds.session();
         Holds.Hold hold = new Holds.Hold(session, caller.nextNumber(), 1);
+        wait.requests(hold);
         try {
-            LockState after = update(lock -> lock.without(endedSession).requestedBy(session.id(), hold.id(), urgent));
-            if (!after.isHeldBy(session.id(), hold.id()) || !session.isAlive()) {
-                return INVALID_FENCE;
+            LockState after = update(lock -> wait.isAbandoned()
+                    ? lock
+                    : lock.without(endedSession).requestedBy(session.id(), hold.id(), urgent));
+            if (after.isHeldBy(session.id(), hold.id()) && session.isAlive()) {
+                return Optional.of(new Grant(hold, after.fence()));
             }
-            holds.record(register.key(), hold, 1);
-            return after.fence();
+            wait.requests(null);
+            return Optional.empty();
         } catch (RuntimeException failure) {
             if (!Caller.isRefusedSinceRestore(failure)) {
                 releaseLater(hold);
@@ -190,23 +223,32 @@ final class StoredLock extends StoredObject implements FencedLock {
 
     /** Without this, the living session would keep a lock of which no thread knows. */
     private void releaseLater(Holds.Hold hold) {
-        hold.session().later(() -> {
-            var unused = register.changeAsync(recount(hold, 0)).whenComplete((fence, failure) -> {
-                if (failure != null) {
-                    releaseLater(hold);
-                }
-            });
+        hold.session().later(() -> release(hold));
+    }
+
+    private void release(Holds.Hold hold) {
+        var unused = register.changeAsync(recount(hold, 0)).whenComplete((fence, failure) -> {
+            if (failure != null) {
+                releaseLater(hold);
+            }
         });
     }
 
     /** Stores the holder's count, and returns its fence. */
     private long confirm(Holds.Hold hold, int count) {
-        long fence = hold.session().isAlive() ? register.change(recount(hold, count)) : INVALID_FENCE;
+        return noteCount(hold, count, storeCount(hold, count));
+    }
+
+    /** Returns {@link #INVALID_FENCE} if the lock is lost. Any thread may call this. */
+    private long storeCount(Holds.Hold hold, int count) {
+        return hold.session().isAlive() ? register.change(recount(hold, count)) : INVALID_FENCE;
+    }
+
+    private long noteCount(Holds.Hold hold, int count, long fence) {
         holds.record(register.key(), hold, fence == INVALID_FENCE ? 0 : count);
         if (fence == INVALID_FENCE) {
-            throw new LockOwnershipLostException(
-                    "This thread has lost '" + this + "', because its session has ended or the"
-                            + " lock was destroyed. Others may have held the lock since.");
+            throw new LockOwnershipLostException("This thread has lost '" + this
+                    + "', because its session has ended. Others may have held the lock since.");
         }
         return fence;
     }
@@ -260,17 +302,20 @@ final class StoredLock extends StoredObject implements FencedLock {
         if (isLockedByCurrentThread()) {
             return requireHold().count();
         }
-        String ended = endedSessionOf(peek());
+        String ended = endedSessionOf(LockState.parse(register.peek(() -> false)), () -> false);
         return update(lock -> lock.without(ended)).count();
     }
 
-    /** Frees the lock. Its entry stays, so that later fences are still higher. */
+    /** Frees the lock if this thread holds it, or one of this process that has ended. The entry stays, so that later fences are higher. */
     @Override
     public void destroy() {
-        update(lock -> lock.withCount(0));
-        Holds.Hold hold = holds.ofThisThread(register.key());
-        if (hold != null) {
-            holds.record(register.key(), hold, 0);
+        for (Holds.Hold hold : holds.takeOwnAndOrphaned(register.key())) {
+            try {
+                register.change(recount(hold, 0));
+            } catch (RuntimeException failure) {
+                releaseLater(hold);
+                throw failure;
+            }
         }
     }
 

@@ -17,7 +17,6 @@ import com.hazelcast.cp.IAtomicLong;
 import com.hazelcast.cp.IAtomicReference;
 import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.cp.lock.exception.LockAcquireLimitReachedException;
-import com.hazelcast.cp.lock.exception.LockOwnershipLostException;
 import com.hazelcast.map.IMap;
 import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.Throughline;
@@ -39,6 +38,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -49,6 +49,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -351,14 +353,88 @@ class LocksAndCountersTest {
     }
 
     @Test
-    void a_destroyed_lock_is_lost_and_keeps_its_fence() {
+    void destroy_frees_a_lock_only_of_this_thread_or_of_one_that_has_ended() throws Exception {
         FencedLock lock = client.getCPSubsystem().getLock("destroyed");
+        FencedLock rival = member.getCPSubsystem().getLock("destroyed");
         long fence = lock.lockAndGetFence();
 
-        member.getCPSubsystem().getLock("destroyed").destroy();
+        rival.destroy();
+        Daemons.start("neighbour", lock::destroy).join();
+        assertThat(rival.tryLock()).isFalse();
+        assertThat(lock.getFence()).isEqualTo(fence);
 
-        assertThatThrownBy(lock::unlock).isInstanceOf(LockOwnershipLostException.class);
-        assertThat(lock.lockAndGetFence()).isEqualTo(fence + 1);
+        lock.destroy();
+        Daemons.start("forgetful", lock::lock).join();
+        lock.destroy();
+        assertThat(rival.tryLockAndGetFence()).isEqualTo(fence + 2);
+    }
+
+    @Test
+    void threads_that_begin_at_once_share_one_session() throws Exception {
+        try (Link link = new Link(member, PATIENCE)) {
+            int threads = 50;
+            AtomicLong opened = new AtomicLong();
+            CountDownLatch haveRead = new CountDownLatch(threads);
+            link.faults.put("putIfAbsent", call -> {
+                Object read = call.call();
+                haveRead.countDown();
+                return read;
+            });
+            link.faults.put("set", call -> {
+                opened.incrementAndGet();
+                haveRead.await();
+                return call.call();
+            });
+
+            resultOf(CompletableFuture.allOf(IntStream.range(0, threads)
+                    .mapToObj(order -> inThread(link.objects.getLock("order-" + order)::lockAndGetFence))
+                    .toArray(CompletableFuture<?>[]::new)));
+
+            assertThat(opened).hasValue(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"putIfAbsent", "set", "replace"})
+    void an_interrupt_ends_a_wait_that_the_grid_does_not_answer_and_leaves_the_lock_free(String stalled)
+            throws Exception {
+        try (Link link = new Link(member, PATIENCE)) {
+            Thread waiter = Thread.currentThread();
+            CountDownLatch answer = new CountDownLatch(1);
+            link.once(stalled, call -> {
+                Object result = call.call();
+                waiter.interrupt();
+                answer.await();
+                return result;
+            });
+
+            assertThatThrownBy(link.objects.getLock("outage-" + stalled)::lockInterruptibly)
+                    .isInstanceOf(InterruptedException.class);
+
+            answer.countDown();
+            assertThat(client.getCPSubsystem()
+                            .getLock("outage-" + stalled)
+                            .tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void the_time_of_try_lock_ends_a_wait_that_the_grid_does_not_answer() {
+        try (Link link = new Link(member, BEYOND_PATIENCE)) {
+            link.faults.put("putIfAbsent", call -> Link.lose());
+            FencedLock lock = link.objects.getLock("outage");
+
+            assertThat(inThread(() -> lock.tryLock(10, TimeUnit.MILLISECONDS)))
+                    .succeedsWithin(PATIENCE)
+                    .isEqualTo(false);
+
+            link.faults.remove("putIfAbsent");
+            Thread.currentThread().interrupt();
+            assertThat(lock.tryLockAndGetFence(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo(1);
+            assertThat(Thread.interrupted()).isTrue();
+        }
     }
 
     @Test

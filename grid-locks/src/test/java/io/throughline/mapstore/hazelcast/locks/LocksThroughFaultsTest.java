@@ -81,6 +81,19 @@ class LocksThroughFaultsTest {
     }
 
     @Test
+    void by_default_a_session_ends_a_minute_after_its_last_renewal(GridDatabase database) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + LINE)) {
+            grid.member(0).getCPSubsystem().getLock("default").lockAndGetFence();
+
+            assertThat(grid.member(0).getCluster().getLocalMember().getAttribute("throughline.locks.session-seconds"))
+                    .isEqualTo("60");
+            assertThat(database.sum("SELECT count(*) FROM __throughline_locks.entries"
+                            + " WHERE expires_at BETWEEN now() AND now() + interval '61 s'"))
+                    .isPositive();
+        }
+    }
+
+    @Test
     void a_client_with_tls_needs_the_right_to_write_the_map(GridDatabase database) {
         try (SecureDatabase secure = new SecureDatabase(database);
                 EmbeddedGrid grid =
