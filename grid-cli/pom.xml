@@ -42,6 +42,26 @@
         <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <!-- The last community edition with counters, for MovingInTest. -->
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>other-hazelcast</id>
+                <phase>process-test-resources</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.4.0</version><outputDirectory>${project.build.directory}/other-hazelcast</outputDirectory></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

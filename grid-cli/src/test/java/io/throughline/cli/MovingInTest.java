@@ -12,6 +12,8 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.cp.IAtomicLong;
+import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.MapStoreAdapter;
@@ -27,11 +29,15 @@ import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -43,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +75,7 @@ class MovingInTest {
               __library-counters: {key-format: any, value-format: any, semantics: plain, schema: counters}
               "any-*": {key-format: any, value-format: any, semantics: plain, schema: objects}
               "text-*": {value-format: text, semantics: plain, schema: texts}
-            """;
+            """ + "  " + LocksMap.DECLARATION + "\n";
 
     private record OrderKey(int order, String customer) implements PartitionAware<String>, Serializable {
         @Override
@@ -343,6 +350,87 @@ class MovingInTest {
         assertThat(client.getMap("any-marked").get("a")).isEqualTo("stored v");
         sql("INSERT INTO throughline.intercepted_map VALUES ('any-marked') RETURNING map");
         assertThat(move(ExitCode.NO, "--map any-marked").out()).contains("has an interceptor");
+    }
+
+    /** Runs the steps with the beginning of a command that imports from a cluster of Hazelcast 5.4. */
+    private static void fromOlderCluster(int members, Consumer<String> steps) throws Exception {
+        List<Integer> ports = PortClaims.untilExit(members);
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                "target/other-hazelcast/hazelcast-5.4.0.jar",
+                "src/test/resources/OlderCluster.java"));
+        ports.forEach(port -> command.add(port.toString()));
+        Process cluster = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(cluster.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+            steps.accept("import --from-hazelcast 127.0.0.1:" + ports.get(0));
+        } finally {
+            cluster.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void counters_are_copied_if_the_user_names_them_or_the_source_lists_them() throws Exception {
+        try (StoredSubsystem stored = new StoredSubsystem(client)) {
+            IAtomicLong orders = stored.getAtomicLong("next-order");
+            fromOlderCluster(1, move -> {
+                assertThat(run(ExitCode.DONE, move).err())
+                        .contains("Counters (IAtomicLong) start at 0", "--counter NAME");
+                assertThat(run(ExitCode.NO, move + " --counter next-order --dry-run")
+                                .out())
+                        .contains("counter 'next-order': 41 at the source, 0 in the grid");
+                assertThat(run(ExitCode.DONE, move + " --counter next-order --counter next-ordre")
+                                .out())
+                        .contains("'next-order': 41 on both sides", "0 on both sides, as a misspelt name");
+                assertThat(orders.incrementAndGet()).isEqualTo(42);
+            });
+            fromOlderCluster(3, move -> {
+                Result kept = run(ExitCode.NO, move + " --json");
+                assertThat(kept.json().path("counters").toString())
+                        .isEqualTo(
+                                "[{'counter':'invoices@shop','source':-7,'grid':-7},{'counter':'next-order','source':41,'grid':42}]"
+                                        .replace('\'', '"'));
+                assertThat(kept.err()).contains("Other counters");
+                run(ExitCode.DONE, move + " --overwrite");
+                assertThat(orders.get()).isEqualTo(41);
+            });
+        }
+        source.getMap("any-some");
+        assertThat(move(ExitCode.FAILED, "--exclude-map * --counter a").err()).contains("counter 'a' cannot be read");
+        assertThat(move(ExitCode.USAGE, "--counter a@b@c").err()).contains("object@group");
+    }
+
+    @Test
+    void an_import_brings_fences_without_holders_and_takes_no_lock_away() throws IOException {
+        Path file = grid.newFile("locks.ndjson");
+        try (StoredSubsystem ours = new StoredSubsystem(client);
+                StoredSubsystem theirs = new StoredSubsystem(client)) {
+            FencedLock released = ours.getLock("released");
+            FencedLock held = ours.getLock("held");
+            long fence = released.lockAndGetFence();
+            run(ExitCode.DONE, "export " + LocksMap.NAME + " " + file);
+            released.unlock();
+            assertThat(held.tryLock()).isTrue();
+            Files.writeString(file, """
+                    {"anyKey":"lock:held","value":"1 500"}
+                    {"anyKey":"session:of-another-grid","value":"1"}
+                    """, StandardOpenOption.APPEND);
+
+            assertThat(run(ExitCode.DONE, "import " + LocksMap.NAME + " " + file + " --ignore-expiry")
+                            .out())
+                    .contains("2 left out as expired");
+
+            assertThat(client.getMap(LocksMap.NAME).containsKey("session:of-another-grid"))
+                    .isFalse();
+            assertThat(theirs.getLock("released").tryLockAndGetFence()).isEqualTo(fence + 1);
+            assertThat(theirs.getLock("held").tryLock()).isFalse();
+            held.unlock();
+            assertThat(theirs.getLock("held").tryLockAndGetFence()).isEqualTo(501);
+        }
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.transfer.OnSignal;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.Right;
+import io.throughline.mapstore.hazelcast.locks.LockEntries;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
@@ -18,12 +20,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One run of {@code import --from-hazelcast}. It decides which maps can be copied, copies all of them, and then compares them. */
 public final class MoveIn {
 
     public record Options(
             MapChoice maps,
+            List<String> counters,
             boolean dryRun,
             boolean overwrite,
             boolean delete,
@@ -34,15 +39,28 @@ public final class MoveIn {
     /** @param copy is empty after a dry run */
     public record MovedMap(String name, Tally copy, Tally comparison) {}
 
+    /** The values are those after the copy. */
+    public record MovedCounter(String name, long source, long grid) {
+
+        public boolean agrees() {
+            return source == grid;
+        }
+    }
+
     /** @param fails whether entries stay behind that exist nowhere else */
     public record SkippedMap(String name, String reason, boolean fails) {}
 
     /** @param otherStructures their names by their kinds */
     public record Report(
-            List<MovedMap> maps, List<SkippedMap> skipped, Map<String, List<String>> otherStructures, double seconds) {
+            List<MovedMap> maps,
+            List<MovedCounter> counters,
+            List<SkippedMap> skipped,
+            Map<String, List<String>> otherStructures,
+            double seconds) {
 
         public boolean agrees() {
             return skipped.stream().noneMatch(SkippedMap::fails)
+                    && counters.stream().allMatch(MovedCounter::agrees)
                     && maps.stream().allMatch(map -> map.comparison().examples().isEmpty());
         }
     }
@@ -98,6 +116,7 @@ public final class MoveIn {
                                 () -> tables.add(checked(map, source, rows)));
             }
         }
+        List<String> counters = counters(source, members, skipped);
         String wayOn = options.dryRun()
                 ? "Nothing was changed."
                 : "What was copied stays in the grid, and the same command copies the rest.";
@@ -108,6 +127,8 @@ public final class MoveIn {
         try {
             return new Report(
                     move(tables, source, rows, members),
+                    // A counter that is read after the maps is beyond the numbers that they contain.
+                    new CounterMove(source, members, options).run(counters),
                     skipped,
                     source.otherStructures(),
                     (System.nanoTime() - begun) / 1e9);
@@ -117,6 +138,32 @@ public final class MoveIn {
             signal.forget();
             progress.end();
         }
+    }
+
+    /** Returns those that the source lists or the user has named, unless the grid cannot take them. */
+    private List<String> counters(SourceCluster source, HazelcastInstance members, List<SkippedMap> skipped) {
+        // A user who names maps has asked for nothing else.
+        List<String> found = options.maps().included().isEmpty() ? source.counters() : List.of();
+        List<String> names = Stream.concat(found.stream(), options.counters().stream())
+                .map(LockEntries::usualName)
+                .distinct()
+                .sorted()
+                .toList();
+        if (names.isEmpty()) {
+            return names;
+        }
+        if (grid.config().map(LocksMap.NAME).isEmpty()
+                || grid.whyNotStored(members, LocksMap.NAME).isPresent()) {
+            skipped.add(new SkippedMap(
+                    LocksMap.NAME,
+                    "the grid does not store counters, and the source has "
+                            + names.stream().map(RowOperation::shown).collect(Collectors.joining(", "))
+                            + ". Set them up as docs/guides/locks.md says",
+                    !options.counters().isEmpty()));
+            return List.of();
+        }
+        grid.require(options.dryRun() ? Right.READ : Right.WRITE, List.of(grid.map(LocksMap.NAME)));
+        return names;
     }
 
     private static boolean describesVertxNodes(String map) {

@@ -11,6 +11,7 @@ import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.hazelcast.probe.ClusterFacts;
 import io.throughline.mapstore.hazelcast.probe.SchemaSearch;
 import io.throughline.mapstore.inventory.Structure;
+import io.throughline.mapstore.row.RowOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -81,6 +82,27 @@ final class SourceCluster {
                         structure -> structure.service().replaceAll("^.*:|Service$", ""),
                         TreeMap::new,
                         Collectors.mapping(ClusterFacts.Structure::name, Collectors.toList())));
+    }
+
+    /** Returns none if the source cannot list them. */
+    List<String> counters() {
+        try {
+            return new ClusterFacts(client).counters();
+        } catch (RuntimeException unsupported) {
+            return List.of();
+        }
+    }
+
+    long counter(String name) {
+        try {
+            return new ClusterFacts(client).counter(name);
+        } catch (RuntimeException e) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    "The source's counter " + RowOperation.shown(name) + " cannot be read: " + Sentence.of(reason(e))
+                            + " From 5.5 on, only Hazelcast's Enterprise edition has counters.",
+                    e);
+        }
     }
 
     boolean hasStore(String map) {

@@ -5,9 +5,11 @@ import io.throughline.cli.movein.MoveIn;
 import io.throughline.cli.movein.SourceAddress;
 import io.throughline.cli.options.GridAccessOptions;
 import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.hazelcast.locks.LockEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,12 +51,21 @@ final class FromHazelcastOptions {
     @Option(names = "--exclude-map", paramLabel = "NAME", description = "Leave out this map. It is written like --map.")
     private List<String> excluded = new ArrayList<>();
 
+    @Option(
+            names = "--counter",
+            paramLabel = "NAME",
+            description =
+                    "Copy this IAtomicLong too. It may be repeated. A source lists its counters only from Hazelcast 5.4 on,"
+                            + " and only if it has CP members.")
+    private List<String> counters = new ArrayList<>();
+
     @Option(names = "--dry-run", description = "Change nothing, and only compare both sides.")
     private boolean dryRun;
 
     @Option(
             names = "--overwrite",
-            description = "Replace the grid's entries that differ from the source's, even if they are newer.")
+            description =
+                    "Replace the grid's entries and counters that differ from the source's, even if they are newer.")
     private boolean overwrite;
 
     @Option(
@@ -63,8 +74,20 @@ final class FromHazelcastOptions {
     private boolean delete;
 
     MoveIn.Options with(boolean ignoreExpiry, int inFlight, Duration retryFor) {
+        try {
+            counters.forEach(LockEntries::usualName);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "--counter: " + e.getMessage(), e);
+        }
         return new MoveIn.Options(
-                new MapChoice(included, excluded), dryRun, overwrite, delete, ignoreExpiry, inFlight, retryFor);
+                new MapChoice(included, excluded),
+                counters,
+                dryRun,
+                overwrite,
+                delete,
+                ignoreExpiry,
+                inFlight,
+                retryFor);
     }
 
     ExitCode run(CommandLine command, GridAccessOptions grid, JsonOption json, MoveIn.Options options) {
@@ -79,6 +102,7 @@ final class FromHazelcastOptions {
         } else {
             report.print(screen);
         }
+        screen.sayRaw(report.whatStartsAnew());
         return result.agrees() ? ExitCode.DONE : ExitCode.NO;
     }
 

@@ -27,6 +27,7 @@ import io.throughline.cli.transfer.importing.ImportJob;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.ValueFormat;
@@ -81,6 +82,7 @@ public @Command(
             "With --from-hazelcast, the command copies the maps of a running cluster with their times to live, and"
                     + " then compares both sides. It needs none of your classes, and does not change the source. It only"
                     + " adds keys unless you say otherwise, and can be run again. The exit code is 1 if the sides differ."
+                    + " Name the counters with --counter, because most clusters cannot list them."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -98,6 +100,7 @@ public @Command(
             "  ./grid import things documents.ndjson --key-format text --value-format json",
             "  ./grid import --from-hazelcast 127.0.0.1:5801 --dry-run",
             "  ./grid import --from-hazelcast 127.0.0.1:5801 --cluster-name shop --map 'orders-*'",
+            "  ./grid import --from-hazelcast 127.0.0.1:5801 --counter next-order",
             "  ./grid import --from-hazelcast 127.0.0.1:5801 --overwrite --delete"
         }) final class ImportCommand implements Callable<Integer> {
 
@@ -200,7 +203,7 @@ public @Command(
             paramLabel = "TEXT",
             description = "What the CSV file writes for NULL, such as NULL, NA, or '' for an empty cell. May be"
                     + " repeated. A cell with quotes is text. Default: an empty cell, and the common markers"
-                    + " that the file shows to be NULL.")
+                    + " that the file shows to be NULL. --null '\"N' selects the format of MySQL's ESCAPED BY '\"'.")
     private List<String> nulls = new ArrayList<>();
 
     @Option(
@@ -269,6 +272,11 @@ public @Command(
                 : Transfers.format(format, file, spec);
         if (expiryColumn != null && (ignoreExpiry || wanted == FileFormat.NDJSON)) {
             throw new CommandFailed(ExitCode.USAGE, "--expiry-column needs a CSV file, and excludes --ignore-expiry.");
+        }
+        if (nulls.contains("\"N") && (Boolean.TRUE.equals(escapes) || Boolean.FALSE.equals(quotes))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--null '\"N' reads quotes as MySQL's escapes, and so excludes --escapes and --no-quotes.");
         }
         if (!Transfers.isStandard(file) && !Files.isReadable(file)) {
             throw new CommandFailed(ExitCode.FAILED, file + " does not exist or can't be read.");
@@ -428,7 +436,8 @@ public @Command(
                 table.valueType(),
                 keyFormat == null ? table.keyType() : KeyType.of(keyFormat),
                 valueFormat == null ? table.valueType() : ValueType.of(valueFormat),
-                expiry);
+                expiry,
+                table.map().equals(LocksMap.NAME));
     }
 
     private void print(Screen screen, ImportJob.Report report) {

@@ -35,6 +35,12 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
                             .put("key", example.key())
                             .put("reason", example.reason()));
         }
+        ArrayNode counters = root.putArray("counters");
+        report.counters()
+                .forEach(counter -> counters.addObject()
+                        .put("counter", counter.name())
+                        .put("source", counter.source())
+                        .put("grid", counter.grid()));
         ArrayNode left = root.putArray("notCopied");
         report.skipped()
                 .forEach(map -> left.addObject()
@@ -70,6 +76,7 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
                                         + (example.reason().isEmpty() ? "" : ", " + example.reason())));
             }
         }
+        report.counters().forEach(counter -> screen.printRaw(line(counter)));
         report.skipped()
                 .forEach(map -> screen.printRaw(
                         RowOperation.shown(map.name()) + " is not copied, because " + map.reason() + "."));
@@ -78,7 +85,8 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
                         + names.stream().map(RowOperation::shown).collect(Collectors.joining(", "))));
         screen.printRaw(String.format(
                 Locale.ROOT,
-                "The maps of the source and the grid %s (%.1f s).%s",
+                "The maps%s of the source and the grid %s (%.1f s).%s",
+                report.counters().isEmpty() ? "" : " and counters",
                 report.agrees() ? "agree" : "differ",
                 report.seconds(),
                 options.dryRun() ? " This dry run has changed nothing." : ""));
@@ -87,6 +95,25 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
                 .map(this::advice)
                 .distinct()
                 .forEach(screen::printRaw);
+    }
+
+    private String line(MoveIn.MovedCounter counter) {
+        String line = "counter " + RowOperation.shown(counter.name()) + ": ";
+        if (counter.agrees()) {
+            return line + counter.source() + " on both sides"
+                    + (counter.source() == 0 ? ", as a misspelt name would be too" : "");
+        }
+        return line + counter.source() + " at the source, " + counter.grid() + " in the grid"
+                + (counter.grid() == 0 || options.overwrite()
+                        ? ""
+                        : ". --overwrite replaces the grid's value with the source's");
+    }
+
+    /** Most sources cannot list these objects, so every run says this. */
+    String whatStartsAnew() {
+        return (report.counters().isEmpty() ? "Counters" : "Other counters")
+                + " (IAtomicLong) start at 0 in the grid. Copy each one with --counter NAME. The fences of locks start at 0 too, and"
+                + " references are empty (docs/guides/locks.md).";
     }
 
     private String advice(Kind kind) {

@@ -13,6 +13,7 @@ import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.ValueType;
 import java.time.DateTimeException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,11 @@ record CellText(NumberText numbers, TimeText times) {
     private static final Set<Kind> CHECKED_BY_MEMBERS =
             Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP, Kind.TIMESTAMPTZ, Kind.BYTEA);
 
+    /** MySQL writes a BIT(1) as a byte, and its client does so in hexadecimal with --binary-as-hex. */
+    private static final Map<String, String> BITS = Map.of("\0", "0", "\1", "1", "0x00", "0", "0x01", "1");
+
+    private static final Set<Kind> TAKING_BITS = Set.of(Kind.BOOLEAN, Kind.SMALLINT, Kind.INTEGER, Kind.BIGINT);
+
     private static final Pattern HEX = Pattern.compile("\\\\x\\p{XDigit}*+");
 
     /** @throws IllegalArgumentException if the cell does not fit the column, or could mean two values */
@@ -49,7 +55,10 @@ record CellText(NumberText numbers, TimeText times) {
             }
             return column.array() && type instanceof ArrayOf array
                     ? array(column.kind(), array, Spaces.strip(text))
-                    : scalar(column.kind(), type, text);
+                    : scalar(
+                            column.kind(),
+                            type,
+                            TAKING_BITS.contains(column.kind()) ? BITS.getOrDefault(text, text) : text);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalArgumentException(
                     "the column '" + Excerpt.of(column.name()) + "' has '" + Excerpt.of(text) + "': " + e.getMessage(),

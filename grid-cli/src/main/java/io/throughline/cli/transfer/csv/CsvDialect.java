@@ -22,6 +22,8 @@ record CsvDialect(
     /** What quotes around a field mean. */
     enum Quotes {
         ENCLOSE,
+        /** They enclose fields, and begin escapes too ({@link QuoteEscapedLines}). */
+        ESCAPE,
         TEXT,
         /** They are read as text, with a warning. */
         PROBABLY_TEXT,
@@ -37,6 +39,10 @@ record CsvDialect(
         SqlcmdLayout sqlcmd = escaped || mayBeExport ? null : SqlcmdLayout.of(header.text(), first, separator);
         Boolean told = options.quotes();
         Quotes quotes = sqlcmd == null ? Quotes.ENCLOSE : Quotes.UNKNOWN;
+        NullMarkers nulls = options.nulls();
+        if (nulls != null && nulls.spellings().contains(QuoteEscapedLines.NULL)) {
+            return new CsvDialect(separator, false, Quotes.ESCAPE, header.terminator(), "", null);
+        }
         if (told != null) {
             quotes = told ? Quotes.ENCLOSE : Quotes.TEXT;
         } else if (escaped && !header.text().startsWith("\"")) {
@@ -58,7 +64,7 @@ record CsvDialect(
     }
 
     boolean isEnclosed() {
-        return quotes == Quotes.ENCLOSE;
+        return quotes == Quotes.ENCLOSE || quotes == Quotes.ESCAPE;
     }
 
     CsvFields split(CharSequence text) {

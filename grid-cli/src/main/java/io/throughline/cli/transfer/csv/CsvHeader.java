@@ -146,8 +146,12 @@ public record CsvHeader(
 
     /** Between tabs, spreadsheets let a backslash stand for itself, and PostgreSQL's COPY doesn't. It quotes no name. */
     boolean mayHaveEscapes() {
-        return dialect.escapes() == null
-                && dialect.sqlcmd() == null
+        return dialect.escapes() == null && hasBareTabs();
+    }
+
+    /** Whether the header looks as COPY's text format and the mysql client write it. */
+    boolean hasBareTabs() {
+        return dialect.sqlcmd() == null
                 && dialect.separator() == '\t'
                 && names.stream().noneMatch(CsvField::quoted);
     }

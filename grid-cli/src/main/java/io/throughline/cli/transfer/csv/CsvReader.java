@@ -42,6 +42,7 @@ public final class CsvReader implements EntryReader {
     private final boolean escapes;
     private final CsvDialect dialect;
     private final EscapedLines escapedLines;
+    private final QuoteEscapedLines quoteEscapedLines;
     private final EscapeSurvey backslashes;
     private final MongoCells mongoCells;
 
@@ -70,10 +71,11 @@ public final class CsvReader implements EntryReader {
         this.dialect = header.dialect();
         this.escapes = dialect.isEscaped();
         NullMarkers known = nulls == null && dialect.sqlcmd() != null ? SqlcmdLayout.NULLS : nulls;
-        this.survey =
-                known == null && columns != null ? new NullSurvey(columns, header.quotesNames(), escapes, say) : null;
+        this.survey = known == null && columns != null ? new NullSurvey(columns, header, say) : null;
         this.nulls = known == null ? NullMarkers.EMPTY_CELL : known;
         this.escapedLines = new EscapedLines(lines, dialect, header.names().size(), this::sayUnlessSurveying);
+        this.quoteEscapedLines =
+                new QuoteEscapedLines(lines, dialect.separator(), header.names().size());
         this.backslashes = new EscapeSurvey(dialect.separator());
         this.mongoCells = new MongoCells(header, this::sayUnlessSurveying);
         this.lines = lines;
@@ -143,7 +145,7 @@ public final class CsvReader implements EntryReader {
         if (dialect.quotes() == CsvDialect.Quotes.UNKNOWN && mayBeEnclosed(first)) {
             return new Parsed.Ambiguous(first.number(), first.end(), first.number() + 1, MAY_BE_ENCLOSED);
         }
-        if (escapes) {
+        if (escapes || dialect.quotes() == CsvDialect.Quotes.ESCAPE) {
             return escaped(first);
         }
         if (first.hidesOpenQuote() && dialect.isEnclosed()) {
@@ -158,7 +160,7 @@ public final class CsvReader implements EntryReader {
     }
 
     private @Nullable Parsed escaped(Line first) throws IOException {
-        EscapedLines.Row row = escapedLines.read(first);
+        EscapedLines.Row row = escapes ? escapedLines.read(first) : quoteEscapedLines.read(first);
         if (!row.endIsCertain()) {
             return withoutEnd(first, row.last(), row.fields().problem() + extent(first, row.last()));
         }
@@ -213,7 +215,7 @@ public final class CsvReader implements EntryReader {
                         first,
                         more,
                         "has a quote that is not closed within the limit of " + lines.longestBytes()
-                                + " bytes (up to line " + more.number() + ")" + hint());
+                                + " bytes (up to line " + more.number() + ")" + hint(true));
             }
             if (flaw.isEmpty() && !more.flaw().isEmpty()) {
                 flaw = "line " + more.number() + " is " + more.flaw();
@@ -226,14 +228,14 @@ public final class CsvReader implements EntryReader {
         CsvFields fields = header.split(text);
         lookForEscapes(first, text, fields);
         if (!fields.complete() && severalLines) {
-            return withoutEnd(first, last, fields.problem() + extent(first, last) + hint());
+            return withoutEnd(first, last, fields.problem() + extent(first, last) + hint(true));
         }
         return flaw.isEmpty() ? entry(first, last, fields) : malformed(first, last, flaw);
     }
 
     private @Nullable Parsed entry(Line first, Line last, CsvFields record) {
         if (!record.complete()) {
-            return malformed(first, last, record.problem() + extent(first, last) + hint());
+            return malformed(first, last, record.problem() + extent(first, last) + hint(true));
         }
         boolean exported = header.mayBeExported(record.fields());
         if (record.areBlank() && !exported) {
@@ -244,7 +246,7 @@ public final class CsvReader implements EntryReader {
             return malformed(
                     first,
                     last,
-                    count + " fields, but the header has " + header.names().size() + extent(first, last) + hint()
+                    count + " fields, but the header has " + header.names().size() + extent(first, last) + hint(false)
                             + (header.mayLackRowNames(record.fields()) ? ROW_NAMES : ""));
         }
         if (header.isRepeatedBy(record.fields()) && exported) {
@@ -258,8 +260,9 @@ public final class CsvReader implements EntryReader {
         }
         if (SqlcmdLayout.mayUnderlineExport(first)) {
             sayUnlessSurveying(
-                    "line 2: the dashes are read as an entry of an export. If sqlcmd wrote the file, remove the key"
-                            + " '---' from the map, and pass --no-quotes --restart");
+                    "line 2: the dashes are left out, because sqlcmd underlines its header with them. Pass --no-quotes"
+                            + " if sqlcmd wrote the file. If they are an entry, put quotes around its key");
+            return null;
         }
         List<CsvField> fields = mongoCells.unwrapped(first.number(), record.fields());
         CsvField key = fields.get(header.key());
@@ -405,14 +408,19 @@ public final class CsvReader implements EntryReader {
     }
 
     /** Returns what may explain a row that cannot be cut into the header's columns. */
-    private String hint() {
+    private String hint(boolean quotesAreWrong) {
         if (dialect.sqlcmd() != null) {
             return ". sqlcmd does not mark a separator or a line break in a value: quote such values, and pass --quotes";
         }
         if (rowMayBeEscaped && header.quotesNames()) {
             return ". " + EscapedLines.ADVICE_FOR_R + ". " + EscapeSurvey.ADVICE;
         }
-        return rowMayBeEscaped || header.mayHaveEscapes() ? ". " + EscapeSurvey.ADVICE : "";
+        if (rowMayBeEscaped || header.mayHaveEscapes()) {
+            return ". " + EscapeSurvey.ADVICE;
+        }
+        return quotesAreWrong && dialect.quotes() == CsvDialect.Quotes.ENCLOSE && !escapes
+                ? ". " + QuoteEscapedLines.ADVICE
+                : "";
     }
 
     private void sayUnlessSurveying(String note) {

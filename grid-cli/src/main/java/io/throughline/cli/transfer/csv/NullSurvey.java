@@ -37,6 +37,7 @@ final class NullSurvey {
     private final CsvColumns columns;
     private final boolean escapes;
     private final boolean quotesNames;
+    private final boolean likeMysqlClient;
     private final Consumer<String> say;
 
     /** By their spellings. */
@@ -69,10 +70,11 @@ final class NullSurvey {
         }
     }
 
-    NullSurvey(CsvColumns columns, boolean quotesNames, boolean escapes, Consumer<String> say) {
+    NullSurvey(CsvColumns columns, CsvHeader header, Consumer<String> say) {
         this.columns = columns;
-        this.quotesNames = quotesNames;
-        this.escapes = escapes;
+        this.quotesNames = header.quotesNames();
+        this.escapes = header.dialect().isEscaped();
+        this.likeMysqlClient = header.hasBareTabs();
         this.say = say;
     }
 
@@ -163,7 +165,7 @@ final class NullSurvey {
         return new NullMarkers(nulls, false);
     }
 
-    /** A file whose other columns have a database's marker may mean an empty string. Earlier releases read NULL there too. */
+    /** A file with a database's marker, or in the mysql client's layout, may mean an empty string. Earlier releases read NULL there too. */
     private void sayEmptyIsNull() {
         markers.forEach((spelling, seen) -> {
             if (!saidEmptyIsNull && seen.firstTyped != null && NullMarkers.OF_DATABASES.contains(spelling)) {
@@ -173,6 +175,12 @@ final class NullSurvey {
                 saidEmptyIsNull = true;
             }
         });
+        if (!saidEmptyIsNull && likeMysqlClient) {
+            say.accept(
+                    "An empty cell of text is read as NULL. If the mysql client wrote the file, it is an empty string:"
+                            + " pass --escapes --null NULL. If it is NULL, --null '' ends this note");
+            saidEmptyIsNull = true;
+        }
     }
 
     private boolean isNull(String spelling, Sightings seen) {

@@ -4,6 +4,7 @@ import io.throughline.cli.transfer.Parsed;
 import io.throughline.cli.transfer.csv.RoundNumbers;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.hazelcast.locks.LockEntries;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ObjectDescription;
@@ -16,12 +17,23 @@ import io.throughline.mapstore.row.ValueType;
  *
  * @param fileKeys the type of the keys that are not marked as {@code any}. If this is {@code any} too, nobody has said what they are
  * @param fileValues the same for the values
+ * @param ofLocks whether the map is that of the locks and counters. The holders in a file do not hold the grid's locks
  */
 public record EntryDecoder(
-        KeyType mapKeys, ValueType mapValues, KeyType fileKeys, ValueType fileValues, ExpiryDecoder expiry) {
+        KeyType mapKeys,
+        ValueType mapValues,
+        KeyType fileKeys,
+        ValueType fileValues,
+        ExpiryDecoder expiry,
+        boolean ofLocks) {
 
     private static final KeyType ANY_KEYS = KeyType.of(KeyFormat.ANY);
     private static final ValueType ANY_VALUES = ValueType.of(ValueFormat.ANY);
+
+    public EntryDecoder(
+            KeyType mapKeys, ValueType mapValues, KeyType fileKeys, ValueType fileValues, ExpiryDecoder expiry) {
+        this(mapKeys, mapValues, fileKeys, fileValues, expiry, false);
+    }
 
     /** For a file that has the formats of the map, and a map whose rows do not expire. */
     public EntryDecoder(KeyType keys, ValueType values) {
@@ -46,7 +58,21 @@ public record EntryDecoder(
             throw untyped("value", "text, json or binary");
         }
         Object value = (entry.anyValue() ? ANY_VALUES : fileValues).parse(entry.value());
-        return convert("value", value, mapValues.javaType());
+        Object converted = convert("value", value, mapValues.javaType());
+        return ofLocks && LockEntries.isLock(textOf(key(entry).object()))
+                ? LockEntries.freed((String) converted)
+                : converted;
+    }
+
+    /** A session counts as expired, whatever its times say. */
+    boolean isSession(DecodedKey key) {
+        return ofLocks && LockEntries.isSession(textOf(key.object()));
+    }
+
+    /** Returns an empty text for a key of another type. */
+    static String textOf(Object key) {
+        return (String) PlainObjects.withoutLoss(PlainObjects.serialize(key), String.class)
+                .orElse("");
     }
 
     /** Only a map of {@code any} can hold Compact objects. */

@@ -10,6 +10,7 @@ import io.throughline.cli.transfer.Compression;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.OnSignal;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.LocksMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -59,13 +60,7 @@ public final class ImportJob {
             Options options,
             Consumer<String> say,
             ProgressLine progress) {
-        this(
-                file,
-                map.name(),
-                new RestoringSink(new MapSink(client, client.getMap(map.name()), map.isPlain()), missingRows),
-                options,
-                say,
-                progress);
+        this(file, map.name(), new RestoringSink(members(client, map), missingRows), options, say, progress);
     }
 
     ImportJob(ImportFile file, String map, Sink sink, Options options, Consumer<String> say, ProgressLine progress) {
@@ -75,6 +70,11 @@ public final class ImportJob {
         this.options = options;
         this.say = say;
         this.progress = progress;
+    }
+
+    private static Sink members(HazelcastInstance client, GridMapConfig map) {
+        Sink sink = new MapSink(client, client.getMap(map.name()), map.isPlain());
+        return map.name().equals(LocksMap.NAME) ? new LocksSink(client, sink) : sink;
     }
 
     /** @throws CommandFailed if it ended before the file did; the message says how to go on */

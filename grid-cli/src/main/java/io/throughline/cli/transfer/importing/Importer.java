@@ -181,7 +181,7 @@ final class Importer implements AutoCloseable {
         Object value = decoder.value(entry);
         EntryEnd end = decoder.expiry().end(entry.times());
         InstantSource clock = decoder.expiry().clock();
-        if (end.hasPassed(clock.instant())) {
+        if (end.hasPassed(clock.instant()) || decoder.isSession(key)) {
             expired.incrementAndGet();
             step.done();
             return;

@@ -2,6 +2,7 @@ package io.throughline.cli.transfer.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.transfer.EntryReader;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,7 @@ class CsvDialectsTest {
     private static final CsvOptions PLAIN = into(Kind.BIGINT, null, Map.of());
     private static final CsvOptions ESCAPES = into(Kind.BIGINT, true, Map.of());
     private static final CsvOptions NO_ESCAPES = into(Kind.BIGINT, false, Map.of());
+    private static final CsvOptions QUOTE_ESCAPES = PLAIN.with(NullMarkers.named(List.of("\"N")));
     private static final CsvOptions TEXT_KEYS = into(Kind.TEXT, null, Map.of());
     private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false, null);
 
@@ -62,6 +65,7 @@ class CsvDialectsTest {
     void random_tables_come_in_as_they_were_written_also_after_a_resume(Dialect dialect) throws IOException {
         CsvOptions options = switch (dialect) {
             case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> ESCAPES;
+            case ESCAPED_BY_QUOTES -> QUOTE_ESCAPES;
             case R -> PLAIN;
             case PANDAS -> NO_ESCAPES;
             case SQLCMD, SQLCMD_TRIMMED -> PLAIN.withQuotes(false);
@@ -108,6 +112,46 @@ class CsvDialectsTest {
                 .asString()
                 .contains("\\");
         assertThat(said).singleElement().asString().contains("line 2", "--escapes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1,\"N,\"x\"\n", "1,\"x\",\"N\n", "1,\"N,\"N\n2,\"N,\"N\n", "1,\"x\",\"a\"\nb\"\n"})
+    void quotes_as_escapes_are_refused_with_their_option(String rows) throws IOException {
+        assertThatThrownBy(() -> read("id,title,body\n" + rows, PLAIN)).hasMessageContaining("--null '\"N'");
+        assertThat(read("id,title,body\n" + rows, QUOTE_ESCAPES)).isNotEmpty();
+    }
+
+    @Test
+    void any_text_with_quotes_as_escapes_is_read_or_refused() throws IOException {
+        Random random = new Random(102);
+        List<String> pieces = List.of("\"", "\"", "\"N", ",", ",", "\n", "\r", "0", "7");
+        for (int round = 0; round < 500; round++) {
+            String rows = random.ints(random.nextInt(12), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining());
+            Throwable refusal = catchThrowable(() -> read("id,body\n" + rows, QUOTE_ESCAPES));
+
+            assertThat(refusal == null || refusal instanceof IllegalArgumentException)
+                    .as("%s: %s", rows, refusal)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void a_bit_of_mysql_is_a_number() throws IOException {
+        assertThat(rows(read("id\tamount\n1\t\1\n2\t\\0\n3\t0x01\n", ESCAPES)))
+                .extracting(Row::amount)
+                .containsExactly(1L, 0L, 1L);
+    }
+
+    @Test
+    void the_mysql_clients_empty_string_does_not_become_null_without_a_note() throws IOException {
+        String content = "id\tbody\n1\t\n";
+
+        assertThat(bodies(content, PLAIN)).containsExactly("null");
+        assertThat(said).singleElement().asString().contains("mysql client", "--escapes --null NULL");
+        assertThat(bodies(content, ESCAPES.with(NullMarkers.named(List.of("NULL")))))
+                .containsExactly("");
     }
 
     @Test
@@ -281,7 +325,7 @@ class CsvDialectsTest {
         assertThat(read("key,value\n---,-----\n\n(0 rows affected)\n", KEY_AND_VALUE.withQuotes(false)))
                 .isEmpty();
         assertThat(read("key,value\n---,-----\na,NULL\nb,\"x,y\"\n", KEY_AND_VALUE))
-                .hasSize(3);
+                .hasSize(2);
         assertThatThrownBy(() -> read("id,body\n--,----\n1,Tea\n(2 bags)\n", PLAIN))
                 .hasMessageContaining("line break");
     }
@@ -297,17 +341,17 @@ class CsvDialectsTest {
         assertThatThrownBy(() -> read(rows + "NULL,c\n" + count, KEY_AND_VALUE)).hasMessageContaining("means NULL");
         assertThatThrownBy(() -> file(rows + "c,\"d\"\n" + count, KEY_AND_VALUE))
                 .hasMessageContainingAll("--quotes", "--no-quotes");
-        assertThat(keys(rows + "c,\"\n" + count + "\"\n", KEY_AND_VALUE)).containsExactly("---", "a", "c");
+        assertThat(keys(rows + "c,\"\n" + count + "\"\n", KEY_AND_VALUE)).containsExactly("a", "c");
     }
 
     @Test
-    void dashes_that_may_be_exported_are_never_stored_without_a_word() throws IOException {
+    void dashes_below_the_header_of_an_export_are_left_out_with_a_note() throws IOException {
         ColumnOptions all = new ColumnOptions(
                 null, Map.of(), List.of("key"), true, Map.of(), Map.of(), new Spellings(null, null, null));
 
-        assertThat(keys("key,value\n---,--------\n", KEY_AND_VALUE)).containsExactly("---");
+        assertThat(keys("key,value\n---,--------\n", KEY_AND_VALUE)).isEmpty();
         assertThat(keys("key,value\n---,-----\n", new CsvOptions("key", "value", null, null, false, null, all)))
-                .containsExactly("---");
+                .isEmpty();
         assertThat(said).filteredOn(line -> line.contains("--no-quotes")).hasSize(2);
     }
 

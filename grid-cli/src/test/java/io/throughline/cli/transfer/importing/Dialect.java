@@ -15,6 +15,7 @@ enum Dialect {
     MYSQL,
     MYSQL_ENCLOSED,
     MYSQL_OPTIONALLY_ENCLOSED,
+    ESCAPED_BY_QUOTES,
     R,
     PANDAS,
     SQLCMD,
@@ -57,14 +58,12 @@ enum Dialect {
         return random.nextInt(8) > 0 && canWrite(text) ? text : null;
     }
 
-    boolean hasEscapes() {
-        return this == MYSQL || this == MYSQL_ENCLOSED || this == MYSQL_OPTIONALLY_ENCLOSED;
-    }
-
     /** Whether the program's file tells this text from every other, and from NULL. */
     boolean canWrite(String text) {
         return switch (this) {
             case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED, R -> true;
+            // A closing quote behind a separator could also open the next field.
+            case ESCAPED_BY_QUOTES -> !text.matches("(?s)[,;|\t\r\n].*|N[\r\n].*");
             case PANDAS -> !text.isEmpty();
             case SQLCMD -> !text.matches("(?s).*[\r\n].*|.* |\\s*NULL\\s*");
             case SQLCMD_TRIMMED -> SQLCMD.canWrite(text) && !text.matches(".*[,;|\t].*");
@@ -83,7 +82,7 @@ enum Dialect {
                 String number = index == 0 ? "" : Integer.toString(this == R ? index : index - 1);
                 lines.set(index, cell(number, separator, end) + separator + lines.get(index));
             }
-        } else if (!hasEscapes()) {
+        } else if (this == SQLCMD || this == SQLCMD_TRIMMED) {
             lines.add(1, lines.get(0).replaceAll("[a-z ]", "-"));
             lines.add(end + "(" + rows.size() + " rows affected)");
         }
@@ -96,6 +95,12 @@ enum Dialect {
         return switch (this) {
             case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED ->
                 value == null ? "\\N" : escaped(value, separator, end);
+            case ESCAPED_BY_QUOTES ->
+                value == null
+                        ? "\"N"
+                        : value instanceof String
+                                ? '"' + text.replaceAll("[\"" + end.charAt(0) + "]", "\"$0") + '"'
+                                : text;
             case R -> value instanceof Long number ? shortest(number, separator) : value == null ? "NA" : quoted;
             case PANDAS -> value == null ? "" : text.matches("(?s).*[\"\r\n" + separator + "].*") ? quoted : text;
             case SQLCMD -> {

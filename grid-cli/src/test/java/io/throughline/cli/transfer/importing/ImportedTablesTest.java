@@ -114,6 +114,7 @@ class ImportedTablesTest {
     void random_tables_have_the_same_rows_in_every_dialect_of_csv(Dialect dialect) throws IOException {
         String options = switch (dialect) {
             case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED -> " --escapes";
+            case ESCAPED_BY_QUOTES -> " --null \"N";
             case R -> "";
             case PANDAS -> " --no-escapes";
             case SQLCMD, SQLCMD_TRIMMED -> " --no-quotes";

@@ -3,11 +3,18 @@ package io.throughline.mapstore.hazelcast.probe;
 import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.AtomicLongGetCodec;
+import com.hazelcast.client.impl.protocol.codec.CPGroupCreateCPGroupCodec;
+import com.hazelcast.client.impl.protocol.codec.CPSubsystemGetCPGroupIdsCodec;
+import com.hazelcast.client.impl.protocol.codec.CPSubsystemGetCPObjectInfosCodec;
 import com.hazelcast.client.impl.protocol.codec.ClientGetDistributedObjectsCodec;
 import com.hazelcast.client.impl.protocol.codec.MCGetClusterMetadataCodec;
 import com.hazelcast.client.impl.protocol.codec.MCGetMemberConfigCodec;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.cp.CPGroup;
+import com.hazelcast.cp.CPSubsystem;
+import com.hazelcast.cp.internal.RaftGroupId;
 import com.hazelcast.version.MemberVersion;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.hazelcast.access.Serialization;
@@ -54,6 +61,27 @@ public final class ClusterFacts {
         return hasCompact
                 ? Optional.ofNullable(client.getSchemaService().get(id)).map(Serialization::fromHazelcast)
                 : Optional.empty();
+    }
+
+    /**
+     * Returns the names of the {@code IAtomicLong}s, each as {@code name@group}. It throws unless the cluster has Hazelcast 5.4 or newer,
+     * and CP members.
+     */
+    public List<String> counters() {
+        return CPSubsystemGetCPGroupIdsCodec.decodeResponse(ask(CPSubsystemGetCPGroupIdsCodec.encodeRequest())).stream()
+                .filter(group -> !group.getName().equals(CPGroup.METADATA_CP_GROUP_NAME))
+                .flatMap(group -> CPSubsystemGetCPObjectInfosCodec.decodeResponse(ask(
+                                CPSubsystemGetCPObjectInfosCodec.encodeRequest(group, CPSubsystem.ATOMIC_LONG, false)))
+                        .stream()
+                        .map(name -> name + "@" + group.getName()))
+                .toList();
+    }
+
+    /** Reads an {@code IAtomicLong}, which this client's own API cannot. As for any reader, an unknown name is a new counter of 0. */
+    public long counter(String name) {
+        RaftGroupId group =
+                CPGroupCreateCPGroupCodec.decodeResponse(ask(CPGroupCreateCPGroupCodec.encodeRequest(name)));
+        return AtomicLongGetCodec.decodeResponse(ask(AtomicLongGetCodec.encodeRequest(group, name.split("@", -1)[0])));
     }
 
     public boolean isThroughline() {
