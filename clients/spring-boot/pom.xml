@@ -15,6 +15,10 @@
     <module.internal>false</module.internal>
     <boot-3.version>3.5.16</boot-3.version>
     <boot-4.version>4.2.0</boot-4.version>
+    <!-- Those that these versions of Boot choose. -->
+    <spring-6.version>6.2.19</spring-6.version>
+    <spring-7.version>7.1.0</spring-7.version>
+    <kotlin.version>2.4.21</kotlin.version>
     <reactor.version>3.9.0</reactor.version>
     <!-- An old line with long-term support. The spares meet the application's own parts of Jackson, which may be newer but hardly older. -->
     <spare-jackson.version>2.18.13</spare-jackson.version>
@@ -45,6 +49,8 @@
       <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><scope>test</scope></dependency>
@@ -123,6 +129,7 @@
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-4.version}</version></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-hazelcast</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-cache</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
+                <additionalClasspathDependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-7.version}</version></additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>
           </execution>

@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.access.ClientLogin;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.function.BiPredicate;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -105,6 +106,11 @@ public final class ResilientGrid implements AutoCloseable {
      */
     public <K, V> ResilientKeyedMap<K, V> map(String name, Class<K> keyType) {
         return new ResilientKeyedMap<>(hazelcast, name, rows(name, keyType), fallbacks);
+    }
+
+    /** Opens a map whose reads fail for an object that does not pass a check of its bytes. The Spring Boot starter calls this by reflection. */
+    <K, V> ResilientKeyedMap<K, V> checkedMap(String name, Class<K> keyType, BiPredicate<byte[], Object> fits) {
+        return new ResilientKeyedMap<>(hazelcast, name, rows(name, keyType), fallbacks, fits);
     }
 
     /** A member is asked first, so that a table is not looked up for a user who may not read it. */

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,15 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private final SharedGets<V> gets;
 
     ResilientKeyedMap(HazelcastInstance hazelcast, String name, DirectMap rows, Fallbacks fallbacks) {
+        this(hazelcast, name, rows, fallbacks, null);
+    }
+
+    ResilientKeyedMap(
+            HazelcastInstance hazelcast,
+            String name,
+            DirectMap rows,
+            Fallbacks fallbacks,
+            @Nullable BiPredicate<byte[], Object> fits) {
         this.map = hazelcast.getMap(name);
         this.writer = new CacheWriter(hazelcast, map);
         this.near = NearCopies.of(hazelcast, map, fallbacks.config().overlay());
@@ -82,7 +92,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         } else {
             this.cache = CacheReader.of(hazelcast, map);
         }
-        this.objects = new RowObjects(rows, Serialization.of(hazelcast, map), fallbacks.deserializers());
+        this.objects = new RowObjects(rows, Serialization.of(hazelcast, map), fallbacks.deserializers(), fits);
         this.reader = MemberReader.of(hazelcast, name, near);
         this.rows = rows;
         this.fallbacks = fallbacks;
@@ -320,7 +330,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
             return null;
         }
         long begun = System.nanoTime();
-        NearCopies.Copy copy = near.find(read.key());
+        NearCopies.Copy copy = near.find(read.key(), objects.fits());
         if (copy == null) {
             return null;
         }

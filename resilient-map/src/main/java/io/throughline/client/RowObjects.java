@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.mapstore.hazelcast.access.Serialization;
@@ -7,11 +8,21 @@ import io.throughline.mapstore.internal.Serialized;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between an application's objects and what a map's rows take. Only the formats {@code any} and {@code columns} change them. Thread-safe. */
-record RowObjects(DirectMap rows, Serialization serialization, Executor deserializers) {
+/**
+ * Converts between an application's objects and what a map's rows take. Only the formats {@code any} and {@code columns} change them.
+ * Thread-safe.
+ *
+ * @param fits null, or a check of each object that is read against its bytes
+ */
+record RowObjects(
+        DirectMap rows,
+        Serialization serialization,
+        Executor deserializers,
+        @Nullable BiPredicate<byte[], Object> fits) {
 
     Object key(Object key) {
         return rows.hasSerializedKeys()
@@ -52,6 +63,12 @@ record RowObjects(DirectMap rows, Serialization serialization, Executor deserial
 
     /** A record from the shard is serialized first, so that the application gets the same class as from a member. */
     private Object toObject(Object value) {
-        return serialization.deserialize(value instanceof Serialized bytes ? bytes : serialization.serialize(value));
+        Serialized stored = value instanceof Serialized bytes ? bytes : serialization.serialize(value);
+        Object object = serialization.deserialize(stored);
+        if (fits != null && !fits.test(stored.bytes(), object)) {
+            throw new HazelcastSerializationException(
+                    "the row lacks a field of today's " + object.getClass().getName() + " or of its parts");
+        }
+        return object;
     }
 }

@@ -44,11 +44,22 @@ public record ThroughlineProperties(
      * @param timeToLive How long the results of each cache live, by the cache's name. Write a name with * in brackets, as in
      *     "[prices-*]". The cache's map needs entry-ttl: row. With 0, results do not expire.
      * @param defaultTimeToLive How long the results of all other caches live. With 0, results do not expire.
+     * @param transactionAware Whether a transaction's changes of the caches wait for its commit. If not, they take effect at once, and
+     *     outlast a rollback.
      */
     public record Cache(
             @DefaultValue List<String> maps,
             @DefaultValue Map<String, Duration> timeToLive,
-            @DefaultValue("0") Duration defaultTimeToLive) {}
+            @DefaultValue("0") Duration defaultTimeToLive,
+            @DefaultValue("true") boolean transactionAware) {
+
+        @ConstructorBinding
+        public Cache {}
+
+        public Cache(List<String> maps, Map<String, Duration> timeToLive, Duration defaultTimeToLive) {
+            this(maps, timeToLive, defaultTimeToLive, true);
+        }
+    }
 
     /** Whether the grid has plain maps. A client may run without a usable throughline.yaml, and a member reports its faults elsewhere. */
     boolean namesDropInGrid() {

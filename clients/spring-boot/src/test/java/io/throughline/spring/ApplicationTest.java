@@ -11,22 +11,32 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientMap;
 import io.throughline.spring.Prices.Country;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kotlin.Metadata;
+import kotlin.coroutines.Continuation;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** A client of a grid, whose one member is an application too. */
@@ -194,6 +204,64 @@ class ApplicationTest {
         WithTimesToLive() {
             super(grid);
         }
+    }
+
+    @Nested
+    class InTransactions extends TransactionsContract {
+        InTransactions() {
+            super(grid);
+        }
+    }
+
+    @Test
+    void a_synchronized_method_runs_without_a_monitor_that_would_pin_a_virtual_thread() {
+        Cache cache =
+                Objects.requireNonNull(application.getBean(CacheManager.class).getCache("prices"));
+
+        int monitors = cache.get(
+                "monitors",
+                () -> ManagementFactory.getThreadMXBean()
+                        .getThreadInfo(new long[] {Thread.currentThread().getId()}, true, false)[0]
+                        .getLockedMonitors()
+                        .length);
+
+        assertThat(monitors).isZero();
+    }
+
+    /** Kotlin compiles a suspend function to this. */
+    @Metadata
+    interface Suspending {
+        Object price(String id, Continuation<? super String> continuation);
+    }
+
+    @Test
+    void a_suspend_function_has_the_key_of_its_declared_parameters() {
+        Continuation<?> hidden = ProxyFactory.getProxy(Continuation.class, (MethodInterceptor) call -> null);
+        KeyGenerator keys = Objects.requireNonNull(
+                application.getBean(CachingConfigurer.class).keyGenerator());
+        Method suspending = ClassUtils.getMethod(Suspending.class, "price", String.class, Continuation.class);
+
+        assertThat(keys.generate(prices, suspending, "milk", hidden)).isEqualTo("milk");
+        assertThat(keys.generate(prices, suspending, "oats", 2, hidden)).isEqualTo(List.of("oats", 2));
+    }
+
+    @Test
+    void a_cache_has_micrometers_usual_meters() {
+        MeterRegistry meters = application.getBean(MeterRegistry.class);
+        Supplier<List<Double>> counts = () -> Stream.of(
+                        meters.get("cache.gets").tag("result", "hit"),
+                        meters.get("cache.gets").tag("result", "miss"),
+                        meters.get("cache.puts"),
+                        meters.get("cache.evictions"))
+                .map(meter -> meter.tag("cache", "words").counter().count())
+                .toList();
+        List<Double> before = counts.get();
+
+        List.of("metered", "metered", "metered").forEach(prices::word);
+        prices.forget("metered");
+
+        assertThat(counts.get())
+                .containsExactly(before.get(0) + 2, before.get(1) + 1, before.get(2) + 1, before.get(3) + 1);
     }
 
     @Test

@@ -143,6 +143,20 @@ abstract class CachedResultsContract {
     }
 
     @Test
+    void a_row_of_an_older_class_is_a_miss_and_is_replaced() {
+        Cache cache =
+                Objects.requireNonNull(application.getBean(CacheManager.class).getCache("prices"));
+        store(key, "{\"kilos\":2}");
+        assertThat(cache.get(key, Parcel.class)).isNull();
+
+        assertThat(orders.parcel(key)).isInstanceOf(Express.class);
+        assertThat(orders.parcel(key)).isInstanceOf(Express.class);
+
+        assertThat(orders.calls()).isOne();
+        assertThat(warnings()).last().asString().contains("Orders.parcel", "result.grams is missing");
+    }
+
+    @Test
     void direct_calls_of_the_cache_share_rows_with_the_methods() throws SQLException {
         Cache cache =
                 Objects.requireNonNull(application.getBean(CacheManager.class).getCache("prices"));

@@ -2,17 +2,24 @@ package io.throughline.spring;
 
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.client.ResilientGrid;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.time.ZonedDateTime;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,6 +48,8 @@ abstract class ObjectCachesContract {
     record Trip(Route route, int minutes) {}
 
     record Departure(ZonedDateTime time) implements Serializable {}
+
+    record Timetable(Map<String, Departure> departures) implements Serializable {}
 
     static final class Ticket implements Serializable {
         final transient String holder;
@@ -109,7 +118,8 @@ abstract class ObjectCachesContract {
     private final Trips trips;
 
     ObjectCachesContract(GridOfOne grid) {
-        application = grid.run(Application.class, "--throughline.cache.maps=t*,trips-found");
+        application = grid.run(
+                Application.class, "--throughline.cache.maps=t*,trips-found", "--throughline.near-cache=trips-near");
         trips = application.getBean(Trips.class);
     }
 
@@ -194,6 +204,43 @@ abstract class ObjectCachesContract {
         map.put(outdated, new Outdated());
         assertThat(cache("trips-found").putIfAbsent(outdated, "replaced")).isNull();
         assertThat(map.get(outdated).value()).isEqualTo("replaced");
+    }
+
+    @Test
+    void an_object_of_an_older_class_is_a_miss_also_in_the_near_cache() {
+        GenericRecord olderRoute = GenericRecordBuilder.compact(Route.class.getName())
+                .setString("from", "Hof")
+                .build();
+        GenericRecord olderTrip = GenericRecordBuilder.compact(Trip.class.getName())
+                .setGenericRecord("route", olderRoute)
+                .setInt32("minutes", 5)
+                .build();
+        Serialization serialization = Serialization.of(application.getBean(HazelcastInstance.class));
+        byte[] departure = serialization.serialize(Trips.NIGHT).bytes();
+        // Java's serialization leaves a record's component null if the stream has it under another name.
+        Serialized olderDeparture = new Serialized(new String(departure, ISO_8859_1)
+                .replace("\0\4time", "\0\4when")
+                .getBytes(ISO_8859_1));
+        IMap<String, Object> map = application.getBean(HazelcastInstance.class).getMap("trips-near");
+
+        for (Object older : List.of(olderTrip, Serialization.forHazelcast(olderDeparture))) {
+            map.set("key", older);
+            for (int call = 0; call < 3; call++) {
+                assertThat(cache("trips-near").get("key")).isNull();
+            }
+        }
+    }
+
+    @Test
+    void an_object_fits_although_its_bytes_differ_when_it_is_serialized_again() {
+        Timetable table = new Timetable(new HashMap<>(4_096));
+        table.departures().put("night", Trips.NIGHT);
+
+        cache("trips-near").put("table", table);
+
+        for (int call = 0; call < 3; call++) {
+            assertThat(cache("trips-near").get("table", Timetable.class)).isEqualTo(table);
+        }
     }
 
     @Test

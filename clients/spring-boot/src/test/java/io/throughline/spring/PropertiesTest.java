@@ -24,6 +24,7 @@ class PropertiesTest {
                         "throughline.cache.default-time-to-live",
                         "throughline.cache.maps",
                         "throughline.cache.time-to-live",
+                        "throughline.cache.transaction-aware",
                         "throughline.file",
                         "throughline.hazelcast-file",
                         "throughline.login.authority",

@@ -1,5 +1,6 @@
 package io.throughline.spring.cache;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -8,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -26,8 +29,8 @@ import java.util.stream.BaseStream;
 final class CacheJson {
 
     /**
-     * Writes like the starter of release 25e2933, and reads like it except that sets keep their order. Its settings must not change:
-     * keys and plain rows depend on them.
+     * Writes like the starter of release 25e2933, except that it leaves no property out. It reads like it, except that sets keep their
+     * order. Its settings must not change: keys and plain rows depend on them.
      */
     static final ObjectMapper PLAIN = plain().build();
 
@@ -43,6 +46,7 @@ final class CacheJson {
 
     private static JsonMapper.Builder plain() {
         return JsonMapper.builder()
+                .annotationIntrospector(new EveryProperty())
                 .findAndAddModules()
                 // The search above misses them if they are spares. Jackson ignores a module that it has already.
                 .addModules(new Jdk8Module(), new JavaTimeModule())
@@ -59,6 +63,15 @@ final class CacheJson {
         return plain().enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+    }
+
+    /** Ignores {@code @JsonInclude}. A row that lacks a property must mean that its class lacked it ({@link JsonFit}). */
+    private static final class EveryProperty extends JacksonAnnotationIntrospector {
+
+        @Override
+        public JsonInclude.Value findPropertyInclusion(Annotated annotated) {
+            return JsonInclude.Value.empty();
+        }
     }
 
     /** Refuses an iterator or a stream. Writing one would use it up before the method's caller gets it. */

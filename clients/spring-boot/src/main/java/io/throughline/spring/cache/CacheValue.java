@@ -108,6 +108,14 @@ final class CacheValue {
         }
     }
 
+    /** Returns a value to store that the application cannot change meanwhile. */
+    Object copy(Object stored) {
+        if (type.isSerialized()) {
+            return copies.copy(stored);
+        }
+        return stored instanceof byte[] bytes ? bytes.clone() : stored;
+    }
+
     /** Returns null, which Spring takes for a miss, if there is no value or the caller cannot use it. */
     @Nullable
     ValueWrapper found(@Nullable Object stored, Caller caller) {
@@ -115,25 +123,25 @@ final class CacheValue {
             return null;
         }
         if (type.isSerialized()) {
-            return foundObject(stored, caller);
+            return NULL.equals(stored) ? new SimpleValueWrapper(null) : ifOfCallersClass(stored, caller);
         }
         if (!(stored instanceof HazelcastJsonValue json) || caller.type().hasRawClass(HazelcastJsonValue.class)) {
             return new SimpleValueWrapper(stored);
         }
+        Object result;
         try {
-            return new SimpleValueWrapper(rows.read(json.getValue(), caller.type()));
-        } catch (InvalidTypeIdException unknownClass) {
-            return miss(caller, unknownClass);
+            result = rows.read(
+                    json.getValue(), JsonRows.namesClasses(json.getValue()) ? caller.type() : caller.declared());
+        } catch (InvalidTypeIdException | UnfitRowException ofOtherVersion) {
+            return miss(caller, ofOtherVersion);
         } catch (IOException | RuntimeException unreadable) {
             return ofOtherType(caller, unreadable);
         }
+        return result == null ? new SimpleValueWrapper(null) : ifOfCallersClass(result, caller);
     }
 
-    private @Nullable ValueWrapper foundObject(Object stored, Caller caller) {
-        if (NULL.equals(stored)) {
-            return new SimpleValueWrapper(null);
-        }
-        return ClassUtils.isAssignableValue(caller.type().getRawClass(), stored)
+    private @Nullable ValueWrapper ifOfCallersClass(Object stored, Caller caller) {
+        return ClassUtils.isAssignableValue(caller.declared().getRawClass(), stored)
                 ? new SimpleValueWrapper(stored)
                 : ofOtherType(
                         caller,

@@ -3,6 +3,7 @@ package io.throughline.spring.cache;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -19,9 +22,10 @@ import org.springframework.util.ClassUtils;
  *
  * @param name how a warning names it
  * @param type the type that its results are read as
+ * @param declared the type that it expects. This differs for a Kotlin suspend function, whose rows 0.5.0 reads as {@code Object}
  * @param replaces whether its results replace older ones, as with {@code @CachePut}; {@code @Cacheable} writes only after a miss
  */
-record Caller(String name, JavaType type, boolean replaces) {
+record Caller(String name, JavaType type, JavaType declared, boolean replaces) {
 
     private static final TypeFactory TYPES = CacheJson.PLAIN.getTypeFactory();
     private static final String DIRECT = "a direct call of the Cache interface";
@@ -32,19 +36,42 @@ record Caller(String name, JavaType type, boolean replaces) {
         JavaType type =
                 cached(TYPES.constructType(GenericTypeResolver.resolveType(method.getGenericReturnType(), bean)));
         boolean replaces = !(call.getOperation() instanceof CacheableOperation);
-        return new Caller(ClassUtils.getQualifiedMethodName(method, bean), replaces ? widest(type) : type, replaces);
+        return new Caller(
+                ClassUtils.getQualifiedMethodName(method, bean),
+                replaces ? widest(type) : type,
+                KotlinDetector.isSuspendingFunction(method) ? resumedWith(method, bean) : type,
+                replaces);
+    }
+
+    /** A suspend function has a hidden last parameter, a {@code Continuation<? super Result>}. */
+    private static JavaType resumedWith(Method method, Class<?> bean) {
+        return resolved(
+                ResolvableType.forMethodParameter(method, method.getParameterCount() - 1, bean)
+                        .getGeneric(0),
+                0);
+    }
+
+    /** Jackson would take a wildcard with a lower bound for Object. The depth is limited, because a type's bound can name that type. */
+    private static JavaType resolved(ResolvableType type, int depth) {
+        return !type.hasGenerics() || depth > 8
+                ? TYPES.constructType(type.toClass())
+                : TYPES.constructParametricType(
+                        type.toClass(),
+                        Arrays.stream(type.getGenerics())
+                                .map(each -> resolved(each, depth + 1))
+                                .toArray(JavaType[]::new));
     }
 
     /** A direct call that reads a result as this class. */
     static Caller reading(Class<?> type) {
-        return new Caller(DIRECT, TYPES.constructType(type), false);
+        return new Caller(DIRECT, TYPES.constructType(type), TYPES.constructType(type), false);
     }
 
     /** A direct call that writes this result, which is all there is to tell its type from. */
     static Caller writing(@Nullable Object result) {
         Class<?> type =
                 result == null || CollectionKind.of(result.getClass()).isPresent() ? Object.class : result.getClass();
-        return new Caller(DIRECT, widest(TYPES.constructType(type)), true);
+        return new Caller(DIRECT, widest(TYPES.constructType(type)), TYPES.constructType(type), true);
     }
 
     boolean isDirect() {

@@ -1,15 +1,13 @@
 package io.throughline.spring.cache;
 
-import com.hazelcast.core.HazelcastInstance;
-import io.throughline.client.Decision;
-import io.throughline.client.Reading;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
-import io.throughline.client.ServedBy;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.row.KeyType;
+import io.throughline.spring.cache.CacheContext.Invocation;
+import io.throughline.spring.cache.Change.Kind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,33 +15,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
-/** A map of the grid as one of Spring's caches. Thread-safe. */
+/** A map of the grid as one of Spring's caches. Inside a transaction, its changes wait for the commit. Thread-safe. */
 final class GridCache implements Cache {
 
+    private static final Logger LOG = LoggerFactory.getLogger(GridCache.class);
+
     private final String name;
-    private final ResilientKeyedMap<Object, Object> map;
+    private final CacheRows rows;
     private final GridMapConfig config;
-    private final @Nullable Duration ttl;
-    private final Supplier<HazelcastInstance> hazelcast;
     private final KeyType keys;
     private final SerializedCopies copies;
     private final CacheValue values;
-    private final ThreadLocal<@Nullable Caller> currentMethod;
-    private final ConcurrentMap<Object, Object> loading = new ConcurrentHashMap<>();
+    private final CacheContext context;
+    private final CacheMeters meters;
+    private final RecentEvictions evictions = new RecentEvictions();
+
+    /** A monitor would pin a virtual thread while the application's method runs. */
+    private final ConcurrentMap<Object, Lock> loading = new ConcurrentHashMap<>();
 
     /** @param ttl null if results are permanent */
-    GridCache(
-            ResilientGrid grid,
-            GridMapConfig config,
-            @Nullable Duration ttl,
-            Supplier<HazelcastInstance> hazelcast,
-            SerializedCopies copies,
-            ThreadLocal<@Nullable Caller> currentMethod) {
+    GridCache(ResilientGrid grid, GridMapConfig config, @Nullable Duration ttl, CacheContext context) {
         if (config.hasUserTable()) {
             throw new GridConfigException("The cache '" + config.name()
                     + "' is a map on a table of yours, and evicting from it would delete your rows."
@@ -51,20 +52,12 @@ final class GridCache implements Cache {
         }
         this.name = config.name();
         this.config = config;
-        this.ttl = ttl;
-        this.hazelcast = hazelcast;
+        this.context = context;
         this.keys = KeyType.of(config.keyFormat());
-        this.map = open(grid, name, keys.javaType());
-        this.copies = copies;
+        this.copies = new SerializedCopies(context.hazelcast());
         this.values = new CacheValue(name, config.valueFormat(), copies);
-        this.currentMethod = currentMethod;
-    }
-
-    /** Applications may cast the native cache of a map with text keys to {@code ResilientMap}. */
-    @SuppressWarnings("unchecked") // keyOf returns only keys of that type
-    private static ResilientKeyedMap<Object, Object> open(ResilientGrid grid, String name, Class<?> keyType) {
-        ResilientKeyedMap<?, Object> map = keyType == String.class ? grid.map(name) : grid.map(name, keyType);
-        return (ResilientKeyedMap<Object, Object>) map;
+        this.meters = CacheMeters.of(context.meters(), name);
+        this.rows = new CacheRows(grid, config, ttl, values, context.hazelcast());
     }
 
     @Override
@@ -74,73 +67,82 @@ final class GridCache implements Cache {
 
     @Override
     public ResilientKeyedMap<Object, Object> getNativeCache() {
-        return map;
+        return rows.map();
     }
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        return read(key, reader());
+        return meters.counted(read(keyOf(key), reader()));
     }
 
     @Override
     public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-        return unwrapped(read(key, type == null ? reader() : Caller.reading(type)));
+        Invocation call = reader();
+        return unwrapped(meters.counted(
+                read(keyOf(key), type == null ? call : new Invocation(Caller.reading(type), call.transaction()))));
     }
 
-    /** Side by side, callers in this application wait for the first one's result. */
+    /** Side by side, callers in this application wait for the first one's result. A transaction's result is not theirs to see. */
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        Caller caller = reader();
-        ValueWrapper found = read(key, caller);
-        if (found != null) {
-            return unwrapped(found);
+        Invocation call = reader();
+        Object row = keyOf(key);
+        ValueWrapper found = meters.counted(read(row, call));
+        if (found != null || call.transaction() != null) {
+            return unwrapped(found == null ? load(key, loader, call) : found);
         }
         // Not inside the map's compute, where a loader may not ask for other keys.
-        Object turn = loading.computeIfAbsent(keyOf(key), absent -> new Object());
-        synchronized (turn) {
-            try {
-                return unwrapped(load(key, loader, caller));
-            } finally {
-                loading.remove(keyOf(key), turn);
-            }
+        Lock turn = loading.computeIfAbsent(row, absent -> new ReentrantLock());
+        turn.lock();
+        try {
+            ValueWrapper meanwhile = read(row, call);
+            return unwrapped(meanwhile == null ? load(key, loader, call) : meanwhile);
+        } finally {
+            loading.remove(row, turn);
+            turn.unlock();
         }
     }
 
-    private ValueWrapper load(Object key, Callable<?> loader, Caller caller) {
-        ValueWrapper meanwhile = read(key, caller);
-        if (meanwhile != null) {
-            return meanwhile;
-        }
+    private ValueWrapper load(Object key, Callable<?> loader, Invocation call) {
         Object result;
         try {
             result = loader.call();
         } catch (Exception e) {
             throw new ValueRetrievalException(key, loader, e);
         }
-        write(key, result, caller);
+        write(key, result, call);
         return new SimpleValueWrapper(result);
     }
 
     @Override
     public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
-        Caller caller = reader();
-        // On a thread of its own, as the method may run in what follows, and the map's threads must not block.
-        CompletableFuture<Reading<Object>> reading = map.getAsync(keyOf(key)).toCompletableFuture();
-        return reading.handleAsync((done, failure) -> found(reading::join, caller));
+        Invocation call = reader();
+        Object row = keyOf(key);
+        Change own = pending(row, call);
+        return own == null
+                ? rows.readAsync(row, call.caller()).thenApply(meters::counted)
+                : CompletableFuture.completedFuture(meters.counted(seen(own, call)));
     }
 
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        Caller caller = reader();
+        Invocation call = reader();
         return retrieve(key)
                 .thenCompose(found -> found == null
-                        ? loader.get().thenCompose(result -> writeAsync(key, result, caller))
+                        ? loader.get().thenCompose(result -> writeAsync(key, result, call))
                         : CompletableFuture.completedFuture(GridCache.<T>unwrapped(found)));
     }
 
-    private <T> CompletionStage<T> writeAsync(Object key, T result, Caller caller) {
-        return values.stored(result, caller)
-                .map(value -> storeAsync(keyOf(key), value).thenApplyAsync(done -> result))
+    private <T> CompletionStage<T> writeAsync(Object key, T result, Invocation call) {
+        if (call.transaction() != null) {
+            // The transaction may have committed already, and the write then blocks.
+            return CompletableFuture.runAsync(() -> write(key, result, call)).thenApply(done -> result);
+        }
+        return values.stored(result, call.caller())
+                .map(value -> rows.putAsync(keyOf(key), value).thenApplyAsync(done -> {
+                    meters.puts().increment();
+                    return result;
+                }))
                 .orElseGet(() -> CompletableFuture.completedFuture(result));
     }
 
@@ -149,52 +151,45 @@ final class GridCache implements Cache {
         write(key, result, writer(result));
     }
 
-    private void write(Object key, @Nullable Object result, Caller caller) {
-        Optional<Object> value = values.stored(result, caller);
+    private void write(Object key, @Nullable Object result, Invocation call) {
+        boolean replaces = call.caller().replaces();
+        Optional<Object> value = values.stored(result, call.caller());
         if (value.isPresent()) {
-            store(keyOf(key), value.get());
-        } else if (caller.replaces()) {
+            // A transaction's result is older by its commit, so it must not replace what others have put meanwhile.
+            change(replaces || call.transaction() == null ? Kind.PUT : Kind.FILL, keyOf(key), value.get(), call);
+        } else if (replaces) {
             // Otherwise the result that this one should replace would be served for ever.
-            evict(key);
+            change(Kind.EVICT, keyOf(key), null, call);
         }
     }
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object result) {
-        Optional<Object> value = values.stored(result, writer(result));
-        if (value.isEmpty()) {
-            return get(key);
+        Invocation call = reader();
+        Object row = keyOf(key);
+        Optional<Object> value = values.stored(result, writer(result).caller());
+        if (value.isPresent() && call.transaction() == null) {
+            return fill(row, value.get(), call.caller());
         }
-        ValueWrapper present;
-        try {
-            Decision<Object> decision = ttl == null
-                    ? map.putIfAbsent(keyOf(key), value.get())
-                    : map.putIfAbsent(keyOf(key), value.get(), ttl);
-            if (decision.applied()) {
-                return null;
-            }
-            present = values.found(decision.current(), reader());
-        } catch (RuntimeException failure) {
-            present = values.notFound(failure, reader());
-        }
-        if (present == null) {
-            // A row that cannot be read counts as absent, and null tells the caller that its result was stored.
-            store(keyOf(key), value.get());
+        ValueWrapper present = read(row, call);
+        if (present == null && value.isPresent()) {
+            change(Kind.FILL, row, value.get(), call);
         }
         return present;
     }
 
-    private ServedBy store(Object key, Object value) {
-        return ttl == null ? map.put(key, value) : map.put(key, value, ttl);
+    private @Nullable ValueWrapper fill(Object row, Object value, Caller caller) {
+        ValueWrapper present = rows.putIfAbsent(row, value, caller);
+        if (present == null) {
+            meters.puts().increment();
+        }
+        return present;
     }
 
-    private CompletionStage<ServedBy> storeAsync(Object key, Object value) {
-        return ttl == null ? map.putAsync(key, value) : map.putAsync(key, value, ttl);
-    }
-
+    /** Spring's {@code evictIfPresent} calls this too. */
     @Override
     public void evict(Object key) {
-        map.remove(keyOf(key));
+        change(Kind.EVICT, keyOf(key), null, reader());
     }
 
     /** Needs the members, as it has no fallback. Spring's {@code invalidate} calls this too. */
@@ -206,7 +201,67 @@ final class GridCache implements Cache {
                     + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
                     + " throughline.yaml, or evict the keys.");
         }
-        hazelcast.get().getMap(name).clear();
+        change(Kind.CLEAR, null, null, reader());
+    }
+
+    private void change(Kind kind, @Nullable Object row, @Nullable Object value, Invocation call) {
+        CacheTransaction transaction = call.transaction();
+        if (transaction == null) {
+            apply(new Change(this, kind, row, value, call.caller()));
+        } else {
+            transaction.add(
+                    row == null ? null : identity(row),
+                    new Change(this, kind, row, value == null ? null : values.copy(value), call.caller()));
+        }
+    }
+
+    @SuppressWarnings("NullAway") // Each kind has the parts that it needs.
+    void apply(Change change) {
+        switch (change.kind()) {
+            case FILL -> fill(change.key(), change.value(), change.caller());
+            case PUT -> {
+                rows.put(change.key(), change.value());
+                meters.puts().increment();
+            }
+            case EVICT -> {
+                evictions.note(identity(change.key()));
+                rows.remove(change.key());
+                meters.evictions().increment();
+            }
+            case CLEAR -> {
+                evictions.note(null);
+                context.hazelcast().get().getMap(name).clear();
+            }
+        }
+    }
+
+    /** Tells whether this change would bring back a result that was evicted after that time of {@link RecentEvictions#now}. */
+    boolean isOutdated(Change change, long since) {
+        return change.kind() == Kind.FILL && change.key() != null && evictions.includes(identity(change.key()), since);
+    }
+
+    /** The interceptor's call has long returned, so this passes a failure to the application's handler itself. */
+    @SuppressWarnings("NullAway") // Each kind has the parts that it needs.
+    void applyAfterTransaction(Change change) {
+        try {
+            try {
+                apply(change);
+            } catch (RuntimeException failure) {
+                CacheErrorHandler handler = context.errors().get();
+                switch (change.kind()) {
+                    case FILL, PUT -> handler.handleCachePutError(failure, this, change.key(), change.value());
+                    case EVICT -> handler.handleCacheEvictError(failure, this, change.key());
+                    case CLEAR -> handler.handleCacheClearError(failure, this);
+                }
+            }
+        } catch (RuntimeException unhandled) {
+            LOG.error(
+                    "cache '{}': a transaction has ended, but its change of {} has failed. The cache may keep an older result until"
+                            + " you evict it.",
+                    name,
+                    change.key() == null ? "all keys" : "the key '" + change.key() + "'",
+                    unhandled);
+        }
     }
 
     private Object keyOf(Object key) {
@@ -227,26 +282,34 @@ final class GridCache implements Cache {
         }
     }
 
-    private @Nullable ValueWrapper read(Object key, Caller caller) {
-        return found(() -> map.get(keyOf(key)), caller);
+    /** Keys of the format {@code any} need not have an {@code equals}. */
+    private Object identity(Object row) {
+        return keys.isSerialized() ? copies.bytes(row) : row;
     }
 
-    private @Nullable ValueWrapper found(Supplier<Reading<Object>> reading, Caller caller) {
-        try {
-            return values.found(reading.get().value(), caller);
-        } catch (RuntimeException failure) {
-            return values.notFound(failure, caller);
-        }
+    private @Nullable ValueWrapper read(Object row, Invocation call) {
+        Change own = pending(row, call);
+        return own == null ? rows.read(row, call.caller()) : seen(own, call);
     }
 
-    private Caller reader() {
-        Caller method = currentMethod.get();
-        return method == null ? Caller.reading(Object.class) : method;
+    private @Nullable Change pending(Object row, Invocation call) {
+        CacheTransaction transaction = call.transaction();
+        return transaction != null && transaction.isOpen()
+                ? transaction.pending().of(this, identity(row))
+                : null;
     }
 
-    private Caller writer(@Nullable Object result) {
-        Caller method = currentMethod.get();
-        return method == null ? Caller.writing(result) : method;
+    private @Nullable ValueWrapper seen(Change own, Invocation call) {
+        Object value = own.value();
+        return value == null ? null : values.found(values.copy(value), call.caller());
+    }
+
+    private Invocation reader() {
+        return context.invocation(() -> Caller.reading(Object.class));
+    }
+
+    private Invocation writer(@Nullable Object result) {
+        return context.invocation(() -> Caller.writing(result));
     }
 
     // The method's own type, or the one that the caller has named.

@@ -1,6 +1,8 @@
 package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
 import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.spring.ThroughlineAutoConfiguration;
@@ -8,6 +10,7 @@ import io.throughline.spring.ThroughlineProperties;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +27,12 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -49,14 +54,27 @@ public class GridCacheAutoConfiguration {
 
     @Bean
     GridCaches cacheManager(
-            ResilientGrid grid, ThroughlineProperties properties, ObjectProvider<HazelcastInstance> hazelcast)
+            ResilientGrid grid,
+            ThroughlineProperties properties,
+            ObjectProvider<HazelcastInstance> hazelcast,
+            ObjectProvider<MeterRegistry> meters,
+            ObjectProvider<CacheAspectSupport> aspects)
             throws ReflectiveOperationException {
         Supplier<HazelcastInstance> instance = SingletonSupplier.of(hazelcast::getObject)::obtain;
+        Supplier<CacheErrorHandler> errors = () -> aspects.stream()
+                .findFirst()
+                .map(CacheAspectSupport::getErrorHandler)
+                .orElseGet(SimpleCacheErrorHandler::new);
         try {
             Class<?> manager = ClassUtils.forName(MANAGER, SpareJackson.ifNeeded());
             return (GridCaches) ReflectionUtils.accessibleConstructor(
-                            manager, ResilientGrid.class, ThroughlineProperties.class, Supplier.class)
-                    .newInstance(grid, properties, instance);
+                            manager,
+                            ResilientGrid.class,
+                            ThroughlineProperties.class,
+                            Supplier.class,
+                            MeterRegistry.class,
+                            Supplier.class)
+                    .newInstance(grid, properties, instance, meters.getIfUnique(() -> Metrics.globalRegistry), errors);
         } catch (InvocationTargetException failed) {
             throw failed.getCause() instanceof LinkageError unfit ? unfitJackson(unfit) : unchecked(failed);
         } catch (LinkageError unfit) {
@@ -91,10 +109,16 @@ public class GridCacheAutoConfiguration {
 
             @Override
             public KeyGenerator keyGenerator() {
-                return (target, method, parameters) ->
-                        parameters.length == 1 && parameters[0] != null && !(parameters[0] instanceof Collection)
-                                ? parameters[0]
-                                : Arrays.asList(parameters);
+                return (target, method, arguments) -> {
+                    // A suspend function has a hidden last parameter, its continuation.
+                    List<Object> declared = Arrays.asList(
+                            KotlinDetector.isSuspendingFunction(method)
+                                    ? Arrays.copyOf(arguments, arguments.length - 1)
+                                    : arguments);
+                    return declared.size() == 1 && declared.get(0) != null && !(declared.get(0) instanceof Collection)
+                            ? declared.get(0)
+                            : declared;
+                };
             }
 
             @Override

@@ -1,6 +1,7 @@
 package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfig;
@@ -12,12 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.util.PatternMatchUtils;
 
@@ -30,28 +34,35 @@ final class GridCacheManager implements GridCaches {
     private final GridConfig config;
     private final List<String> maps;
     private final CacheTimes times;
-    private final Supplier<HazelcastInstance> hazelcast;
-    private final SerializedCopies copies;
+    private final CacheContext context;
     private final Map<String, GridCache> caches = new ConcurrentHashMap<>();
 
-    // One for each application context, not static: a JVM may run several.
-    @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable Caller> currentMethod = new ThreadLocal<>();
+    /** Opening a map waits for a member, and the map's own computeIfAbsent would pin a virtual thread meanwhile. */
+    private final Lock opening = new ReentrantLock();
 
     /**
      * Opens the caches that are named in full. Those of a pattern are opened at their first use.
      *
      * @throws GridConfigException if throughline.yaml lacks one of the named maps, or a time to live cannot be kept
      */
-    GridCacheManager(ResilientGrid grid, ThroughlineProperties properties, Supplier<HazelcastInstance> hazelcast) {
+    GridCacheManager(
+            ResilientGrid grid,
+            ThroughlineProperties properties,
+            Supplier<HazelcastInstance> hazelcast,
+            MeterRegistry meters,
+            Supplier<CacheErrorHandler> errors) {
         JsonRows.tryJackson();
         this.grid = grid;
         this.config = new GridConfigReader().readWithoutLogin(properties.file());
         this.maps = properties.cache().maps();
         this.times = new CacheTimes(
                 properties.cache().defaultTimeToLive(), properties.cache().timeToLive());
-        this.hazelcast = hazelcast;
-        this.copies = new SerializedCopies(hazelcast);
+        this.context = new CacheContext(
+                hazelcast,
+                meters,
+                errors,
+                new ThreadLocal<>(),
+                SpringTransactions.follow(properties.cache().transactionAware()));
         maps.stream().filter(name -> !name.contains("*")).forEach(name -> caches.put(name, open(name)));
         checkTimes();
     }
@@ -79,7 +90,7 @@ final class GridCacheManager implements GridCaches {
     private GridCache open(String name) {
         GridMapConfig map = config.map(name)
                 .orElseThrow(() -> new GridConfigException("throughline.cache.maps: " + config.missing(name)));
-        GridCache cache = new GridCache(grid, map, times.of(map), hazelcast, copies, currentMethod);
+        GridCache cache = new GridCache(grid, map, times.of(map), context);
         if (!times.isGiven(name)) {
             LOG.warn(
                     "The cache '{}' has no time to live. It is stored, so it keeps its old answers after a restart, even if the"
@@ -100,7 +111,18 @@ final class GridCacheManager implements GridCaches {
 
     @Override
     public @Nullable GridCache getCache(String name) {
-        return serves(name) ? caches.computeIfAbsent(name, this::open) : null;
+        if (caches.containsKey(name) || !serves(name)) {
+            return caches.get(name);
+        }
+        opening.lock();
+        try {
+            if (!caches.containsKey(name)) {
+                caches.put(name, open(name));
+            }
+            return caches.get(name);
+        } finally {
+            opening.unlock();
+        }
     }
 
     @Override
@@ -112,7 +134,7 @@ final class GridCacheManager implements GridCaches {
     public Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
         return cache instanceof MethodCache || !serves(cache.getName())
                 ? cache
-                : new MethodCache(cache, currentMethod, Caller.of(call));
+                : new MethodCache(cache, context.currentMethod(), context.invocation(call));
     }
 
     @Override

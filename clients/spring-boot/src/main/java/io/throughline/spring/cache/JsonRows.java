@@ -2,8 +2,11 @@ package io.throughline.spring.cache;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -107,12 +110,35 @@ final class JsonRows {
         }
     }
 
+    static boolean namesClasses(String row) {
+        return row.startsWith(TYPED);
+    }
+
+    /** @throws UnfitRowException if the row would give a result with defaults in place of values */
     @Nullable
     Object read(String row, JavaType type) throws IOException {
-        if (row.startsWith(TYPED)) {
-            return parse(typed, unmarked(row, TYPED), type);
+        boolean isTyped = namesClasses(row);
+        ObjectMapper mapper = isTyped ? typed : CacheJson.EXACT;
+        String json = isTyped ? unmarked(row, TYPED) : row.startsWith(EXACT) ? unmarked(row, EXACT) : row;
+        Object result = parseWithoutLoss(mapper.readerFor(type), json);
+        String today = mapper.writerFor(type).writeValueAsString(result);
+        String misfit = today.equals(json) ? null : JsonFit.misfit(mapper.readTree(json), mapper.readTree(today));
+        if (misfit != null) {
+            throw new UnfitRowException("result" + misfit + " in the row");
         }
-        return parse(CacheJson.EXACT, row.startsWith(EXACT) ? unmarked(row, EXACT) : row, type);
+        return result;
+    }
+
+    private static @Nullable Object parseWithoutLoss(ObjectReader reader, String json) throws IOException {
+        try {
+            return parse(
+                    reader.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                            .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT),
+                    json);
+        } catch (MismatchedInputException lossy) {
+            var unused = parse(reader, json); // This throws if the row is of another type altogether.
+            throw new UnfitRowException("a number or a boolean is missing in the row, or has a fraction there");
+        }
     }
 
     private static String unmarked(String row, String mark) {
@@ -120,9 +146,9 @@ final class JsonRows {
         return row.substring(start, row.lastIndexOf(']'));
     }
 
-    private static @Nullable Object parse(ObjectMapper mapper, String json, JavaType type) throws IOException {
-        try (JsonParser parser = new DecimalParser(mapper.createParser(json))) {
-            return mapper.readValue(parser, type);
+    private static @Nullable Object parse(ObjectReader reader, String json) throws IOException {
+        try (JsonParser parser = new DecimalParser(reader.createParser(json))) {
+            return reader.readValue(parser);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.spring.cache;
 
+import io.throughline.spring.cache.CacheContext.Invocation;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ import org.springframework.cache.Cache;
  *
  * @param cache the grid's cache or a decorator of it
  */
-record MethodCache(Cache cache, ThreadLocal<@Nullable Caller> current, Caller method) implements Cache {
+record MethodCache(Cache cache, ThreadLocal<@Nullable Invocation> current, Invocation method) implements Cache {
 
     @FunctionalInterface
     private interface Step<T extends @Nullable Object, E extends Exception> {
@@ -59,10 +60,7 @@ record MethodCache(Cache cache, ThreadLocal<@Nullable Caller> current, Caller me
 
     @Override
     public void put(Object key, @Nullable Object result) {
-        as(method, () -> {
-            cache.put(key, result);
-            return true;
-        });
+        run(() -> cache.put(key, result));
     }
 
     @Override
@@ -72,26 +70,34 @@ record MethodCache(Cache cache, ThreadLocal<@Nullable Caller> current, Caller me
 
     @Override
     public void evict(Object key) {
-        cache.evict(key);
+        run(() -> cache.evict(key));
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        return cache.evictIfPresent(key);
+        return as(method, () -> cache.evictIfPresent(key));
     }
 
     @Override
     public void clear() {
-        cache.clear();
+        run(cache::clear);
     }
 
     @Override
     public boolean invalidate() {
-        return cache.invalidate();
+        return as(method, cache::invalidate);
     }
 
-    private <T extends @Nullable Object, E extends Exception> T as(@Nullable Caller caller, Step<T, E> step) throws E {
-        Caller before = current.get();
+    private void run(Runnable change) {
+        as(method, () -> {
+            change.run();
+            return true;
+        });
+    }
+
+    private <T extends @Nullable Object, E extends Exception> T as(@Nullable Invocation caller, Step<T, E> step)
+            throws E {
+        Invocation before = current.get();
         current.set(caller);
         try {
             return step.run();

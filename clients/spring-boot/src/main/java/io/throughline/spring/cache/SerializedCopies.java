@@ -3,6 +3,7 @@ package io.throughline.spring.cache;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -11,10 +12,9 @@ record SerializedCopies(Supplier<HazelcastInstance> hazelcast) {
 
     /** @param name what a message calls the object */
     void requireSame(String name, Object original) throws NotCacheableException {
-        Serialization serialization = Serialization.of(hazelcast.get());
         Object copy;
         try {
-            copy = serialization.deserialize(serialization.serialize(original));
+            copy = copy(original);
         } catch (HazelcastSerializationException failure) {
             throw new NotCacheableException("Hazelcast cannot serialize it and read it back: " + reason(failure));
         }
@@ -22,6 +22,14 @@ record SerializedCopies(Supplier<HazelcastInstance> hazelcast) {
         if (difference.isPresent()) {
             throw new NotCacheableException(difference.get());
         }
+    }
+
+    Object copy(Object original) {
+        return Serialization.of(hazelcast.get()).deserialize(bytes(original));
+    }
+
+    Serialized bytes(Object original) {
+        return Serialization.of(hazelcast.get()).serialize(original);
     }
 
     /** Hazelcast often names only the class, and leaves the reason to the cause. */

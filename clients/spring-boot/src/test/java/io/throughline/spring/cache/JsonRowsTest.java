@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** Which results become rows, and what this release and the one before read from them. */
@@ -122,6 +124,42 @@ class JsonRowsTest {
                 .isEqualTo(BERLIN.withFixedOffsetZone());
         assertThat(rows.read("{\"sum\":12345678901234567.89}", OBJECT_MAP)).isEqualTo(Map.of("sum", LONG_DECIMAL));
         assertSame(rows.read("{\"cents\":100,\"reason\":\"late\"}", type(Payment.class)), new Payment());
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Customer(
+            long id, @Nullable String country, @Nullable Instant since, List<Item> items) {
+        public long getNanos() {
+            return System.nanoTime();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'country':'DE','since':null,'items':[],'nanos':1}",
+                "{'id':7,'since':null,'items':[],'nanos':1}",
+                "{'id':null,'country':'DE','since':null,'items':[],'nanos':1}",
+                "{'id':7.5,'country':'DE','since':null,'items':[],'nanos':1}",
+                "{'id':7,'country':49,'since':null,'items':[],'nanos':1}",
+                "{'id':7,'country':'DE','since':1700000000000,'items':[],'nanos':1}",
+                "{'id':7,'country':'DE','since':null,'items':[{'name':'tea','cents':450}],'nanos':1}",
+                "['throughline:exact',{'id':7,'since':null,'items':[],'nanos':1}]"
+            })
+    void a_row_of_another_version_of_its_class_does_not_fit(String row) {
+        assertThatThrownBy(() -> rows.read(row.replace('\'', '"'), type(Customer.class)))
+                .isInstanceOf(UnfitRowException.class);
+    }
+
+    @Test
+    void a_row_fits_with_nulls_with_computed_values_and_with_more_properties() throws Exception {
+        Customer customer = new Customer(7, null, null, List.of(TEA));
+        String row = rows.write(customer, type(Customer.class));
+
+        assertThat(rows.read(row, type(Customer.class))).isEqualTo(customer);
+        assertThat(rows.read(row.replace("{", "{\"newer\":1,"), type(Customer.class)))
+                .isEqualTo(customer);
+        assertThat(EARLIER_RELEASE.readValue(row, Customer.class)).isEqualTo(customer);
     }
 
     static Stream<Arguments> markedResults() {

@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.nearcache.NearCache;
 import com.hazelcast.internal.nearcache.NearCacheManager;
 import com.hazelcast.internal.nearcache.NearCacheRecord;
+import com.hazelcast.internal.nearcache.impl.DefaultNearCache;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.map.IMap;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,12 +103,27 @@ public final class NearCopies {
         return nearCaches.getNearCache(map);
     }
 
-    /** Returns null on a miss. It deserializes the value and may wait for a Compact schema, so call it on the application's thread. */
-    public @Nullable Copy find(Object key) {
+    /**
+     * Returns null on a miss. It deserializes the value and may wait for a Compact schema, so call it on the application's thread.
+     *
+     * @param fits null, or a check of the value against its bytes. A copy that fails it is a miss
+     */
+    public @Nullable Copy find(Object key, @Nullable BiPredicate<byte[], Object> fits) {
         NearCache<Object, Object> copies = current();
         Object value;
         try {
             value = copies == null ? null : copies.get(serialization.toData(key));
+            if (fits != null && copies != null && value != null && value != NearCache.CACHED_AS_NULL) {
+                NearCacheRecord<?> record = ((DefaultNearCache<Object, Object>) copies)
+                        .getNearCacheRecordStore()
+                        .getRecord(serialization.toData(key));
+                if (record == null || !(record.getValue() instanceof Data bytes)) {
+                    return null;
+                }
+                // The record may have been replaced since the first look.
+                value = serialization.toObject(bytes);
+                return fits.test(bytes.toByteArray(), value) ? new Copy(value) : null;
+            }
         } catch (RuntimeException unreadable) {
             return null; // The ordinary read meets the same value, and reports the failure.
         }

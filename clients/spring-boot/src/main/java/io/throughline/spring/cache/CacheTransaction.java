@@ -1,0 +1,79 @@
+package io.throughline.spring.cache;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one transaction's changes of the caches until it commits. Thread-safe.
+ *
+ * <p>A method that returns a future changes its cache from another thread, perhaps after the transaction has ended. Nobody knows whether
+ * that thread's work was a part of the transaction. So such a change also evicts its key, which is right in both cases.
+ */
+final class CacheTransaction {
+
+    enum Outcome {
+        COMMITTED,
+        ROLLED_BACK,
+        UNKNOWN
+    }
+
+    private final Thread thread = Thread.currentThread();
+    private final long begun = RecentEvictions.now();
+    private final PendingChanges pending = new PendingChanges();
+    private volatile @Nullable Outcome outcome;
+
+    PendingChanges pending() {
+        return pending;
+    }
+
+    boolean isOpen() {
+        return outcome == null;
+    }
+
+    /** @param row equal for the same row, or null for the whole cache */
+    void add(@Nullable Object row, Change change) {
+        boolean isOwnThread = Thread.currentThread().equals(thread);
+        // Another thread may have read its result before this transaction changed the key.
+        if (change.kind() == Change.Kind.FILL
+                && !isOwnThread
+                && (change.cache().isOutdated(change, begun)
+                        || (row != null && pending.of(change.cache(), row) != null))) {
+            return;
+        }
+        Outcome seen;
+        synchronized (this) {
+            seen = outcome;
+            if (seen == null) {
+                pending.add(row, change);
+            }
+        }
+        if (seen == Outcome.COMMITTED) {
+            change.cache().apply(change);
+        } else if (seen != null || !isOwnThread) {
+            change.inDoubt().ifPresent(change.cache()::apply);
+        }
+    }
+
+    /** Only the first call counts. It throws nothing, because the caller would take that for a failed commit. */
+    void end(Outcome how) {
+        synchronized (this) {
+            if (outcome != null) {
+                return;
+            }
+            outcome = how;
+        }
+        // This is decided first, because the transaction's own evictions outdate nothing.
+        List<Change> changes = pending.all().stream()
+                .filter(change -> !change.cache().isOutdated(change, begun))
+                .toList();
+        for (Change change : changes) {
+            Optional<Change> due = switch (how) {
+                case COMMITTED -> Optional.of(change);
+                case UNKNOWN -> change.inDoubt();
+                case ROLLED_BACK -> Optional.empty();
+            };
+            due.ifPresent(change.cache()::applyAfterTransaction);
+        }
+    }
+}

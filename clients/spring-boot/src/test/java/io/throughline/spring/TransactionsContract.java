@@ -1,0 +1,341 @@
+package io.throughline.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.SavepointManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** What a transaction does to a cache takes effect with its commit. Spring's own logic runs the transactions, which have no database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TransactionsContract {
+
+    private static final String CACHE = "codes-accounts";
+
+    static class Accounts {
+        @Cacheable(cacheNames = CACHE, key = "#id")
+        public int find(String id, int balance) {
+            return balance;
+        }
+
+        @Cacheable(cacheNames = CACHE, key = "#id", sync = true)
+        public int findOnce(String id, int balance) {
+            return balance;
+        }
+
+        @Cacheable(cacheNames = CACHE, key = "#id")
+        public CompletableFuture<Integer> findLater(String id, CompletableFuture<Integer> balance) {
+            return balance;
+        }
+
+        @CachePut(cacheNames = CACHE, key = "#id")
+        public int save(String id, int balance) {
+            return balance;
+        }
+
+        @CachePut(cacheNames = CACHE, key = "#id")
+        public CompletableFuture<Integer> saveLater(String id, CompletableFuture<Integer> balance) {
+            return balance;
+        }
+
+        @CacheEvict(cacheNames = CACHE, beforeInvocation = true)
+        public void close(String id) {}
+
+        @CacheEvict(cacheNames = CACHE, allEntries = true)
+        public void closeAll() {}
+
+        @CacheEvict(CACHE)
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void closeAtOnce(String id) {}
+    }
+
+    @EnableAutoConfiguration
+    @EnableCaching(proxyTargetClass = true)
+    @Import(Accounts.class)
+    static class Application {}
+
+    private static final class Manager extends AbstractPlatformTransactionManager implements SavepointManager {
+        private boolean losesCommit;
+
+        Manager() {
+            setNestedTransactionAllowed(true);
+        }
+
+        @Override
+        protected Object doGetTransaction() {
+            return this;
+        }
+
+        @Override
+        protected boolean isExistingTransaction(Object transaction) {
+            return TransactionSynchronizationManager.isActualTransactionActive();
+        }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) {
+            if (losesCommit) {
+                losesCommit = false;
+                throw new TransactionSystemException("The connection was lost.");
+            }
+        }
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
+
+        @Override
+        protected Object doSuspend(Object transaction) {
+            return this;
+        }
+
+        @Override
+        protected void doResume(@Nullable Object transaction, Object suspended) {}
+
+        @Override
+        public Object createSavepoint() {
+            return new Object();
+        }
+
+        @Override
+        public void rollbackToSavepoint(Object savepoint) {}
+
+        @Override
+        public void releaseSavepoint(Object savepoint) {}
+    }
+
+    private final Manager manager = new Manager();
+    private final GridOfOne grid;
+    private final ConfigurableApplicationContext application;
+    private final Accounts accounts;
+    private final Cache cache;
+    private String id = "";
+
+    TransactionsContract(GridOfOne grid) {
+        this.grid = grid;
+        application = grid.run(Application.class, "--throughline.cache.maps=" + CACHE);
+        accounts = application.getBean(Accounts.class);
+        cache = Objects.requireNonNull(application.getBean(CacheManager.class).getCache(CACHE));
+    }
+
+    @BeforeEach
+    void openAnAccount() {
+        id = UUID.randomUUID().toString();
+        accounts.save(id, 100);
+    }
+
+    @AfterAll
+    void close() {
+        application.close();
+    }
+
+    private void in(int propagation, Consumer<TransactionStatus> work) {
+        TransactionTemplate template = new TransactionTemplate(manager);
+        template.setPropagationBehavior(propagation);
+        template.executeWithoutResult(work);
+    }
+
+    private void committed(Runnable work) {
+        in(PROPAGATION_REQUIRED, status -> work.run());
+    }
+
+    private void rolledBack(int propagation, Runnable work) {
+        in(propagation, status -> {
+            work.run();
+            status.setRollbackOnly();
+        });
+    }
+
+    /** Returns what another thread sees. */
+    private @Nullable Integer shared(String key) {
+        return CompletableFuture.supplyAsync(() -> cache.get(key, Integer.class))
+                .join();
+    }
+
+    @Test
+    void a_transaction_sees_its_own_changes_and_a_rollback_undoes_them() {
+        rolledBack(PROPAGATION_REQUIRED, () -> {
+            accounts.save(id, 999);
+            assertThat(accounts.find(id, 1)).isEqualTo(999);
+            accounts.close(id);
+            assertThat(List.of(accounts.find(id, 2), accounts.find(id, 3))).containsExactly(2, 2);
+            accounts.closeAll();
+            assertThat(List.of(accounts.findOnce(id, 4), accounts.findOnce(id, 5)))
+                    .containsExactly(4, 4);
+            assertThat(cache.putIfAbsent(id + "new", 6)).isNull();
+            assertThat(shared(id)).isEqualTo(100);
+        });
+
+        assertThat(shared(id)).isEqualTo(100);
+        assertThat(shared(id + "new")).isNull();
+    }
+
+    @Test
+    void a_commit_makes_the_changes_in_their_order() {
+        committed(() -> {
+            accounts.save(id + "before", 1);
+            accounts.closeAll();
+            accounts.find(id + "after", 2);
+        });
+        assertThat(shared(id)).isNull();
+        assertThat(shared(id + "before")).isNull();
+        assertThat(shared(id + "after")).isEqualTo(2);
+
+        committed(() -> {
+            accounts.close(id + "after");
+            accounts.find(id + "after", 3);
+        });
+        assertThat(shared(id + "after")).isEqualTo(3);
+    }
+
+    @Test
+    void a_result_that_a_transaction_has_only_read_does_not_replace_a_newer_one() {
+        committed(() -> {
+            accounts.find(id + "read", 1);
+            CompletableFuture.runAsync(() -> accounts.save(id + "read", 2)).join();
+        });
+
+        assertThat(shared(id + "read")).isEqualTo(2);
+    }
+
+    @Test
+    void a_result_that_a_transaction_has_only_read_does_not_come_back_after_an_eviction() {
+        CompletableFuture<Integer> late = new CompletableFuture<>();
+        committed(() -> {
+            accounts.find(id + "read", 1);
+            CompletableFuture.runAsync(() -> accounts.close(id + "read")).join();
+            accounts.findLater(id + "late", late);
+            accounts.close(id + "late");
+            CompletableFuture.runAsync(() -> late.complete(1)).join();
+        });
+
+        assertThat(shared(id + "read")).isNull();
+        assertThat(shared(id + "late")).isNull();
+    }
+
+    @Test
+    void the_change_of_a_method_with_a_transaction_of_its_own_outlasts_its_callers_rollback() {
+        rolledBack(PROPAGATION_REQUIRED, () -> accounts.closeAtOnce(id));
+
+        assertThat(shared(id)).isNull();
+    }
+
+    @Test
+    void inner_transactions_and_savepoints_have_outcomes_of_their_own() {
+        committed(() -> {
+            rolledBack(PROPAGATION_NESTED, () -> accounts.save(id + "first", 1));
+            accounts.save(id, 200);
+            rolledBack(PROPAGATION_NESTED, () -> accounts.save(id, 300));
+            rolledBack(PROPAGATION_REQUIRES_NEW, () -> {
+                assertThat(accounts.find(id, 1)).isEqualTo(100);
+                accounts.save(id, 400);
+            });
+            assertThat(accounts.find(id, 1)).isEqualTo(200);
+        });
+        rolledBack(PROPAGATION_REQUIRED, () -> {
+            in(PROPAGATION_REQUIRES_NEW, inner -> accounts.save(id + "inner", 5));
+            in(PROPAGATION_NOT_SUPPORTED, none -> accounts.save(id + "outside", 6));
+        });
+
+        assertThat(shared(id + "first")).isNull();
+        assertThat(List.of(id, id + "inner", id + "outside")).map(this::shared).containsExactly(200, 5, 6);
+    }
+
+    @Test
+    void a_commit_with_an_unknown_outcome_evicts_what_it_would_have_changed() {
+        manager.losesCommit = true;
+
+        assertThatThrownBy(() -> committed(() -> accounts.save(id, 200)))
+                .isInstanceOf(TransactionSystemException.class);
+
+        assertThat(shared(id)).isNull();
+    }
+
+    @Test
+    void callbacks_after_the_commit_see_its_changes_and_may_make_more() {
+        List<@Nullable Integer> seen = new ArrayList<>();
+        for (boolean changesFirst : List.of(true, false)) {
+            committed(() -> {
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        seen.add(shared(id));
+                        accounts.save(id, 300 + seen.size());
+                    }
+                });
+                if (changesFirst) {
+                    accounts.save(id, 200);
+                }
+            });
+        }
+
+        assertThat(seen).containsExactly(200, 301);
+        assertThat(shared(id)).isEqualTo(302);
+    }
+
+    @Test
+    void a_future_that_ends_after_a_rollback_leaves_no_result() {
+        CompletableFuture<Integer> balance = new CompletableFuture<>();
+        rolledBack(PROPAGATION_REQUIRED, () -> accounts.saveLater(id, balance));
+
+        balance.complete(999);
+
+        assertThat(shared(id)).isNull();
+    }
+
+    @Test
+    void a_change_that_fails_after_the_commit_fails_neither_the_transaction_nor_the_others() {
+        committed(() -> {
+            accounts.save("k".repeat(600), 1);
+            accounts.save(id, 200);
+        });
+
+        assertThat(shared(id)).isEqualTo(200);
+    }
+
+    @Test
+    void a_setting_lets_changes_take_effect_at_once() {
+        try (ConfigurableApplicationContext eager = grid.run(
+                Application.class,
+                "--throughline.cache.maps=" + CACHE,
+                "--throughline.cache.transaction-aware=false")) {
+            rolledBack(PROPAGATION_REQUIRED, () -> eager.getBean(Accounts.class).save(id, 999));
+        }
+
+        assertThat(shared(id)).isEqualTo(999);
+    }
+}
