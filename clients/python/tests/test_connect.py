@@ -1,21 +1,57 @@
 """How a client is made."""
 
-from typing import Any
+import socket
+import threading
+from collections.abc import Iterator
 
 import pytest
 import throughline
 from grid_under_test import GridUnderTest
+from test_locks import eventually
+from test_signals import TimeLimit, time_limit
 
 
-def test_one_address_needs_no_list(grid: GridUnderTest, monkeypatch: pytest.MonkeyPatch):
-    class Asked(Exception):
-        """Instead of a client, which would wait for ever for members that there aren't."""
+@pytest.fixture
+def listener() -> Iterator[socket.socket]:
+    """It refuses connections until it listens."""
+    with socket.socket() as bound:
+        bound.bind(("127.0.0.1", 0))
+        yield bound
 
-    def client(cluster_members: list[str], **_: Any) -> None:
-        raise Asked(cluster_members)
 
-    monkeypatch.setattr("throughline.grid.HazelcastClient", client)
-    for members in (grid.members[0], [grid.members[0]]):
-        with pytest.raises(Asked) as asked:
-            throughline.connect(grid.settings_file, members)
-        assert asked.value.args == ([grid.members[0]],)
+@pytest.fixture
+def no_thread_is_left(resilient: throughline.ResilientGrid) -> Iterator[None]:
+    before = set(threading.enumerate())
+    yield
+    eventually(lambda: not [new for new in set(threading.enumerate()) - before if new.name.startswith(("hazelcast", "throughline-call"))])
+
+
+def address_of(listener: socket.socket) -> str:
+    return f"127.0.0.1:{listener.getsockname()[1]}"
+
+
+def test_one_address_needs_no_list(grid: GridUnderTest, key: str):
+    with throughline.connect(grid.settings_file, grid.members[0], timeout=60) as resilient:
+        assert not resilient.map("kv").get(key)
+
+
+def test_a_wait_is_logged_with_its_reason_and_ends_at_the_timeout(grid: GridUnderTest, listener, caplog, no_thread_is_left):
+    with pytest.raises(TimeoutError, match="timeout of 5 s") as timeout:
+        throughline.connect(grid.settings_file, [address_of(listener)], timeout=5)
+    (warning,) = [record.getMessage() for record in caplog.records if record.name == "throughline" and "connect" in record.getMessage()]
+    for text in (warning, str(timeout.value)):
+        assert "cluster 'throughline'" in text and address_of(listener) in text and "refused" in text
+
+
+def test_a_wrong_cluster_name_and_a_silent_member_are_named(grid: GridUnderTest, listener, no_thread_is_left):
+    with pytest.raises(TimeoutError, match="cluster 'other'.*Check cluster name"):
+        throughline.connect(grid.settings_file, grid.members[:1], "other", timeout=3)
+    listener.listen()
+    with pytest.raises(TimeoutError, match=f"{address_of(listener)}: no answer yet"):
+        throughline.connect(grid.settings_file, [address_of(listener)], timeout=3)
+
+
+def test_a_signal_ends_the_wait(grid: GridUnderTest, listener, no_thread_is_left):
+    listener.listen()
+    with pytest.raises(TimeLimit), time_limit(2):
+        throughline.connect(grid.settings_file, [address_of(listener)])

@@ -1,9 +1,12 @@
 """JSON: kept byte for byte, queried by Hazelcast in memory and by SQL on the shard."""
 
+import asyncio
+
 import pytest
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.predicate import and_, equal, greater, less_or_equal, sql
 from hazelcast.proxy.map import BlockingMap
+from throughline import RefusedError, ResilientGrid
 
 from conftest import fresh_key
 from shards import Shards
@@ -67,3 +70,35 @@ def test_predicates_see_the_documents_that_are_in_memory(documents: BlockingMap)
     assert names(equal("at.city", "London")) == ["Alan"]
     documents.get(ada)
     assert names(equal("at.city", "London")) == ["Ada", "Alan"]
+
+
+def test_the_resilient_map_takes_a_dict_or_a_list(resilient: ResilientGrid, key: str):
+    documents = resilient.map("documents")
+    assert documents.put_if_absent(key, {"name": "Müller", "tags": [1]})
+    assert documents.get(key).value == HazelcastJsonValue({"name": "Müller", "tags": [1]})
+    documents.put_all({key: []})
+    assert documents.get(key) and documents.get(key).value.loads() == []
+    for value, code in (({"a": float("nan")}, "VALUE_JSON_INVALID"), ([object()], "VALUE_TYPE"), ("{}", "VALUE_TYPE")):
+        with pytest.raises(RefusedError, match=code):
+            documents.put(key, value)
+
+
+def test_an_expected_dict_equals_any_spelling_of_it(resilient: ResilientGrid, key: str):
+    documents = resilient.map("documents")
+    documents.put(key, HazelcastJsonValue('{"b":1,"a":"ü"}'))
+    assert not documents.replace(key, HazelcastJsonValue({"b": 1, "a": "ü"}), [])
+    assert not documents.replace(key, {"a": "ü", "b": True}, [])
+    assert documents.replace(key, {"a": "ü", "b": 1}, {"b": 2})
+    assert not documents.replace(fresh_key(), {}, [])
+
+
+def test_a_task_may_change_its_dict_once_the_call_has_begun(resilient: ResilientGrid, key: str):
+    async def put_and_change() -> None:
+        document = {"n": 1}
+        put = asyncio.ensure_future(resilient.async_map("documents").put(key, document))
+        await asyncio.sleep(0)
+        document["n"] = 2
+        await put
+
+    asyncio.run(put_and_change())
+    assert resilient.map("documents").get(key).value.loads() == {"n": 1}

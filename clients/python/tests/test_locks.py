@@ -34,6 +34,7 @@ from throughline import (
     SettingsError,
     UnknownOutcomeError,
 )
+from throughline.lock_caller import Session
 from throughline.lock_format import CALLERS, DECLARATION, MAP, Entry, LockState
 
 Send = Callable[[], bool]
@@ -189,6 +190,43 @@ def test_a_later_thread_does_not_inherit_a_lock(ours: LocksAndCounters, key: str
         from_new_thread(lock.unlock)
     lock.destroy()
     assert lock.try_lock() == 2
+
+
+def test_destroy_leaves_a_lock_with_its_holder(ours: LocksAndCounters, theirs: LocksAndCounters, key: str):
+    lock = ours.get_lock(key)
+    with lock:
+        theirs.get_lock(key).destroy()
+        from_new_thread(lock.destroy)
+        assert theirs.get_lock(key).try_lock() == 0
+    lock.lock()
+    lock.destroy()
+    assert theirs.get_lock(key).try_lock() == 3
+
+
+def test_threads_that_begin_at_once_share_one_session(ours: LocksAndCounters, key: str):
+    locks, barrier = [ours.get_lock(f"{key}-{number}") for number in range(50)], threading.Barrier(50)
+    with patch("throughline.lock_caller.Session", wraps=Session) as sessions, ThreadPoolExecutor(50) as threads:
+        assert set(threads.map(lambda lock: [barrier.wait(), lock.lock()][1], locks)) == {1}
+    assert sessions.call_count == 1
+
+
+def test_the_time_of_try_lock_ends_a_wait_that_the_grid_does_not_answer(ours: LocksAndCounters, theirs: LocksAndCounters, key: str, caplog):
+    answer = threading.Event()
+
+    def stall(send: Send) -> bool:
+        stored = send()
+        answer.wait(PATIENCE)
+        return stored
+
+    with next_writes(key, stall):
+        assert from_new_thread(ours.get_lock(key).try_lock, 0.1) == 0
+    assert "had not answered" in caplog.text
+    answer.set()
+    assert theirs.get_lock(key).try_lock(PATIENCE) == 2
+
+
+def test_the_default_time_of_a_session_is_a_minute(ours: LocksAndCounters):
+    assert ours._caller.session()._seconds == 60
 
 
 def test_the_lock_of_an_ended_session_goes_to_another(ours: LocksAndCounters, theirs: LocksAndCounters, stored: BlockingMap, key: str):

@@ -66,7 +66,8 @@ def test_every_public_name_is_still_there():
     promised = (FOLDER.parents[1] / "docs" / "public" / "python.txt").read_text(encoding="utf-8").splitlines()
     names = set(_public_names())
     # A call that has gained an optional parameter is listed with and without it.
-    names |= {name.replace(", ttl)", ")").replace(", near_cached_maps,", ",") for name in names}
+    names |= {name.replace(", timeout, ", ", ") for name in names}
+    names |= {name.replace(", ttl)", ")").replace(", near_cached_maps, hazelcast", ", hazelcast") for name in names}
     assert sorted(names) == promised, (
         "keep what is gone, and add what is new to docs/public/python.txt (docs/reference/compatibility.md)"
     )

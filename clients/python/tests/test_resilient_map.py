@@ -162,7 +162,7 @@ BAD = {
     "no key": ("kv", None, "v", "KEY_TYPE"),
     "a number": ("kv", "k", 5, "VALUE_TYPE"),
     "no value": ("kv", "k", None, "VALUE_TYPE"),
-    "a dict": ("documents", "k", {"a": 1}, "VALUE_TYPE"),
+    "a set": ("documents", "k", {1}, "VALUE_TYPE"),
     "text as bytes": ("blobs", "k", "v", "VALUE_TYPE"),
     "a NUL": ("kv", "k", "a\0", "VALUE_TEXT_INVALID"),
     "a lone surrogate": ("kv", "k", "\udc00", "VALUE_TEXT_INVALID"),
@@ -304,6 +304,36 @@ def test_a_process_that_was_forked_is_told_to_open_a_client_of_its_own(resilient
     finally:
         forked.kill()
         forked.join()
+
+
+def test_a_forked_process_leaves_its_parents_connections_open(grid, shards, key: str):
+    def sessions() -> set[tuple[int]]:
+        query = "SELECT pid FROM pg_stat_activity WHERE usename = current_user"
+        return {row for shard in grid.primary_addresses for row in admins[shard].execute(query)}
+
+    def child() -> None:
+        with pytest.raises(throughline.RefusedError, match="forked"):
+            resilient.hazelcast.get_map("kv")
+        resilient.close()
+
+    admins = shards._primaries
+    others = sessions()
+    with throughline.connect(grid.settings_file, grid.members) as resilient:
+        resilient.map("kv").remove(key)
+        ours = sessions() - others
+        forked = multiprocessing.get_context("fork").Process(target=child, daemon=True)
+        forked.start()
+        forked.join(60)
+        assert forked.exitcode == 0
+        assert resilient.map("kv").put_if_absent(key, "a")
+        assert ours & sessions()
+
+
+def test_results_are_true_only_if_they_have_what_was_asked_for(resilient: throughline.ResilientGrid, key: str):
+    kv = resilient.map("kv")
+    assert [bool(kv.get(key)), bool(kv.put_if_absent(key, "")), bool(kv.get(key))] == [False, True, True]
+    assert [bool(kv.put_if_absent(key, "b")), bool(kv.replace(key, "b", "c")), bool(kv.replace(key, "", "c"))] == [False, False, True]
+    assert [bool(outcome) for outcome in kv.put_each({key: "d", "": "e"}).values()] == [True, False]
 
 
 def test_a_task_that_is_cancelled_stops_waiting_and_its_write_goes_on(

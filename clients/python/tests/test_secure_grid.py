@@ -136,14 +136,14 @@ def test_a_file_from_before_the_grid_was_secure_does_not_lend_the_members_role(s
 
 def test_a_login_that_members_without_security_have_taken_is_not_used_at_the_shards(grid, key, monkeypatch) -> None:
     # Hazelcast Enterprise would have checked this name. These members would refuse it, so they do not get to see it.
-    start = throughline.grid.HazelcastClient
+    start = throughline.grid.MemberWait.client
 
-    def logged_in(creds_username, **options):
-        client = start(**options)
+    def logged_in(wait, creds_username, **options):
+        client = start(wait, **options)
         monkeypatch.setattr(Login, "of", lambda _: Login(creds_username, "unknown to PostgreSQL"))
         return client
 
-    monkeypatch.setattr(throughline.grid, "HazelcastClient", logged_in)
+    monkeypatch.setattr(throughline.grid.MemberWait, "client", logged_in)
     with throughline.connect(grid.settings_file, grid.members, creds_username="enterprise") as resilient:
         assert resilient.map("kv").put_if_absent(key, "value").applied
 

@@ -95,8 +95,9 @@ class Admission(threading.local):
     def _plan_tick(self, seconds: float) -> None:
         loop = asyncio.get_running_loop()
         if self._ticking is not loop:
-            self._ticking = loop
+            # In this order, an exception from a signal handler can cost no tick.
             loop.call_later(seconds, self._tick)
+            self._ticking = loop
 
     def _tick(self) -> None:
         self._ticking = None

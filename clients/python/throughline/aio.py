@@ -4,7 +4,11 @@ import asyncio
 from concurrent.futures import Future
 from functools import partial
 from typing import Any, Callable, Dict, Generic, Iterable, Mapping, Optional, TypeVar
+from uuid import UUID
 
+from hazelcast.core import HazelcastJsonValue
+
+from throughline import main_thread
 from throughline.errors import RefusedError
 from throughline.futures import started
 from throughline.map_operations import MapOperations
@@ -15,6 +19,9 @@ from throughline.wakeups import Wakeups
 
 V = TypeVar("V")
 T = TypeVar("T")
+
+# A call that begins later needs no snapshot of these.
+_IMMUTABLE = frozenset((str, bytes, int, UUID, HazelcastJsonValue))
 
 
 class AsyncResilientMap(Generic[V]):
@@ -70,6 +77,7 @@ class AsyncResilientMap(Generic[V]):
         return await self._call("get", partial(self._operations.get_each, list(keys), aside=True))
 
     async def _call(self, name: str, operation: "Callable[..., Future[T]]", *key_and_values: Any) -> T:
+        self._operations.fallbacks.refuse_if_forked()
         admission = self._admission
         if admission.refuses():
             # A task that tries again at once must leave the loop time to work the backlog off.
@@ -77,7 +85,9 @@ class AsyncResilientMap(Generic[V]):
             raise self._overloaded(name)
         progress = admission.reads if name == "get" else admission.writes
         waits = admission.must_wait(progress)
-        arguments = self._operations.snapshots(*key_and_values) if waits and key_and_values else key_and_values
+        arguments = key_and_values
+        if (waits or main_thread.is_current()) and not _IMMUTABLE.issuperset(map(type, key_and_values)):
+            arguments = main_thread.computed(lambda: tuple(self._operations.snapshots(*key_and_values)))
         waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         begun: Optional[float] = None
 
@@ -85,7 +95,7 @@ class AsyncResilientMap(Generic[V]):
             nonlocal begun
             begun = admission.clock()
             progress.begun(begun)
-            self._wakeups.pass_on(started(partial(operation, *arguments)), waiter)
+            main_thread.hand_over(lambda: self._wakeups.pass_on(started(partial(operation, *arguments)), waiter))
 
         if waits:
             admission.add(progress, begin)
@@ -109,7 +119,7 @@ class AsyncResilientMap(Generic[V]):
         return {key: Outcome(None, self._overloaded(name)) for key in keys}
 
     def _overloaded(self, name: str) -> RefusedError:
-        self._operations.timings.add(name, 0.0, "none", "refused")
+        main_thread.hand_over(partial(self._operations.timings.add, name, 0.0, "none", "refused"))
         return RefusedError(
             "OVERLOADED",
             f"{name} in map '{self.name}': this event loop makes calls faster than the client ends them, and their backlog has grown by"

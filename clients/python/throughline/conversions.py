@@ -8,6 +8,7 @@ from typing import Any
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 from hazelcast.serialization.data import Data
 
+from throughline.documents import as_document
 from throughline.rows import Column, InvalidRow, Key, KeyType, ValueType
 from throughline.serialization import Serialization
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
@@ -22,12 +23,17 @@ class Conversions:
         self._serialization = serialization
         self._any_keys = settings.key_format is KeyFormat.ANY
         self._any_values = settings.value_format is ValueFormat.ANY
+        self._json_values = settings.value_format is ValueFormat.JSON
 
     def key_column(self, key: object) -> Key:
         return self.keys.column(self._serialization.key(key) if self._any_keys else key)
 
     def value_column(self, value: object) -> Column:
-        return self.values.column(self._serialization.value(value) if self._any_values else value)
+        return self.values.column(self._serialization.value(value) if self._any_values else self.document(value))
+
+    def document(self, value: object) -> object:
+        """Turns a dict or a list of a JSON map into a Document, and returns any other value as it is."""
+        return as_document(value) if self._json_values else value
 
     def snapshots(self, key: object, *values: object) -> list[Any]:
         return [self._snapshot(key, self._any_keys), *(self._snapshot(value, self._any_values) for value in values)]
@@ -37,6 +43,8 @@ class Conversions:
             # Hazelcast's client passes a Data on unchanged. The call itself deals with what cannot be serialized.
             with suppress(InvalidRow, SchemaNotReplicatedError):
                 return self._serialization.value(thing)
+        with suppress(InvalidRow):
+            thing = self.document(thing)
         return thing.copy() if isinstance(thing, bytearray) else thing
 
     def from_column(self, column: Column | None) -> Any:

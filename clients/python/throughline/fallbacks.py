@@ -8,6 +8,7 @@ from uuid import UUID
 
 from hazelcast.partition import PartitionService
 
+from throughline import main_thread
 from throughline.admission import Admission
 from throughline.breaker import Breaker, Breakers, Work
 from throughline.client_shards import ClientShards
@@ -110,16 +111,24 @@ class Fallbacks:
         """Takes what makes the error of a code, what happened and the way out."""
         if self._closed:
             raise refusal("CLIENT_CLOSED", "this client has been closed", "Open another.")
-        if os.getpid() != self._process:
-            # Without its threads it would wait for ever.
-            what = f"this client was opened by process {self._process}, from which this one was forked"
-            raise refusal("CLIENT_CLOSED", what, "Open one in each process.")
+
+    @property
+    def is_forked(self) -> bool:
+        return os.getpid() != self._process
+
+    def refuse_if_forked(self) -> None:
+        """Call this first. A forked process shares its parent's connections, and may have inherited any lock taken."""
+        if self.is_forked:
+            raise RefusedError(
+                "CLIENT_CLOSED",
+                f"This client was opened by process {self._process}, from which this one was forked. Nothing was sent."
+                " Open one in each process.",
+            )
 
     def finish_waiting_calls(self) -> None:
         """The calls of cancelled tasks may still wait for their turn, and would be refused after `close`."""
-        if os.getpid() == self._process:
-            self.admission.begin_all()
-            self.waiting_writes.wait_until_ended(self.settings.direct_timeout)
+        main_thread.catch_up()
+        self.waiting_writes.wait_until_ended(self.settings.direct_timeout)
 
     def close(self) -> None:
         """What waits for the cache goes to its shard, and what is under way there ends first."""

@@ -11,6 +11,7 @@ from hazelcast.errors import HazelcastError
 from hazelcast.proxy.map import Map
 from hazelcast.serialization.api import StreamSerializer
 
+from throughline import main_thread
 from throughline.aio import AsyncResilientMap
 from throughline.attempt import AttemptEnvelope, AttemptSerializer
 from throughline.errors import RefusedError, SettingsError
@@ -20,6 +21,7 @@ from throughline.login import Login, is_foreign_login, reaches_members
 from throughline.map_operations import MapOperations
 from throughline.member_answer import MemberAnswer
 from throughline.member_tls import with_tls
+from throughline.member_wait import MemberWait
 from throughline.near_cache import near_cache_options
 from throughline.resilient_map import ResilientMap
 from throughline.routes import Placement
@@ -41,13 +43,16 @@ def connect(
     cluster_name: str = "throughline",
     registry: "Optional[CollectorRegistry]" = None,
     near_cached_maps: Sequence[str] = (),
+    timeout: Optional[float] = None,
     **hazelcast_options: Any,
 ) -> "ResilientGrid":
     """Makes a Hazelcast client as config/hazelcast-client.yaml has it, and opens the grid with it.
 
     Takes the members' own throughline.yaml, the addresses of one member or more, and whatever else a HazelcastClient does.
-    Waits until it has reached a member. Raises SettingsError. In a registry of prometheus_client, such as its REGISTRY, it
-    registers its metrics.
+    Raises SettingsError. In a registry of prometheus_client, such as its REGISTRY, it registers its metrics.
+
+    It waits until it has reached a member, and logs a warning with the reason from time to time. If `timeout` is given, it raises
+    TimeoutError after so many seconds.
 
     The maps in near_cached_maps get a Near Cache, so this client sees the writes of others to them a little later
     (:func:`near_cache_options`).
@@ -57,6 +62,18 @@ def connect(
     """
     # One address is a sequence as well, of characters, and would be waited for without end.
     members = [cluster_members] if isinstance(cluster_members, str) else list(cluster_members)
+    wait = MemberWait(members, cluster_name)
+    return wait.run(lambda: _connect(throughline_yaml, members, wait, registry, near_cached_maps, hazelcast_options), timeout)
+
+
+def _connect(
+    throughline_yaml: Union[str, "PathLike[str]"],
+    members: Sequence[str],
+    wait: MemberWait,
+    registry: "Optional[CollectorRegistry]",
+    near_cached_maps: Sequence[str],
+    hazelcast_options: Dict[str, Any],
+) -> "ResilientGrid":
     login = Login.given(hazelcast_options.get("creds_username"), hazelcast_options.get("creds_password"))
     settings = Settings.read(throughline_yaml, login)
     if login and (settings.security_mode or "ssl_cafile" in hazelcast_options):
@@ -77,12 +94,7 @@ def connect(
         **near_cache_options(near_cached_maps, **hazelcast_options),
     }
     serializers = {**options.pop("custom_serializers", {}), **SERIALIZERS}
-    client = HazelcastClient(
-        cluster_name=cluster_name,
-        cluster_members=members,
-        custom_serializers=serializers,
-        **options,
-    )
+    client = wait.client(custom_serializers=serializers, **options)
     try:
         if routes is None:
             settings = _settings_of(client, throughline_yaml)
@@ -160,12 +172,17 @@ class ResilientGrid:
 
         It stays the application's to shut down. Raises SettingsError. The registry is as in :func:`connect`.
         """
-        settings = _settings_of(hazelcast, throughline_yaml)
-        return ResilientGrid(settings, hazelcast, first_routes(settings), owns_client=False, registry=registry)
+
+        def open() -> ResilientGrid:
+            settings = _settings_of(hazelcast, throughline_yaml)
+            return ResilientGrid(settings, hazelcast, first_routes(settings), owns_client=False, registry=registry)
+
+        return MemberWait((), "").run(open, None)
 
     @property
     def hazelcast(self) -> HazelcastClient:
-        """The client beneath, for all that is not a resilient map."""
+        """The client beneath, for all that is not a resilient map. Raises RefusedError in a forked process."""
+        self._fallbacks.refuse_if_forked()
         return self._client
 
     def map(self, name: str) -> ResilientMap[Any]:
@@ -182,18 +199,22 @@ class ResilientGrid:
 
     def _operations(self, name: str) -> MapOperations[Any]:
         if name not in self._maps:
-            settings = self._settings.map(name)
-            if settings.user_table:
-                if self._settings.own_login:
-                    self._proxy(name)  # A table is not looked up for a user who may not read it.
-                settings = look_up(self._settings, settings, settings.user_table)
-                self._fallbacks.rights.include(settings)
-            proxy = self._proxy(name)
-            # A map must have one overlay, or this client could miss its own writes.
-            with self._lock:
-                if name not in self._maps:
-                    self._maps[name] = MapOperations(self._fallbacks, settings, proxy, self._serialization)
+            self._fallbacks.refuse_if_forked()
+            main_thread.blocking(lambda: self._open_map(name))
         return self._maps[name]
+
+    def _open_map(self, name: str) -> None:
+        settings = self._settings.map(name)
+        if settings.user_table:
+            if self._settings.own_login:
+                self._proxy(name)  # A table is not looked up for a user who may not read it.
+            settings = look_up(self._settings, settings, settings.user_table)
+            self._fallbacks.rights.include(settings)
+        proxy = self._proxy(name)
+        # A map must have one overlay, or this client could miss its own writes.
+        with self._lock:
+            if name not in self._maps:
+                self._maps[name] = MapOperations(self._fallbacks, settings, proxy, self._serialization)
 
     def _proxy(self, name: str) -> "Map[Any, Any]":
         try:
@@ -205,7 +226,12 @@ class ResilientGrid:
             raise
 
     def close(self) -> None:
-        """Ends what is under way at the shards, then closes every connection."""
+        """Ends what is under way at the shards, then closes every connection. In a forked process it does nothing."""
+        if not self._fallbacks.is_forked:
+            self._fallbacks.admission.begin_all()
+            main_thread.blocking(self._close)
+
+    def _close(self) -> None:
         self._fallbacks.finish_waiting_calls()
         self._reports.close()
         try:

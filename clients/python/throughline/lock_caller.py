@@ -9,6 +9,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
+from concurrent.futures import Future as OwnFuture
 from contextlib import suppress
 from typing import TypeVar
 
@@ -17,8 +18,9 @@ from hazelcast.errors import HazelcastError
 from hazelcast.future import Future
 from hazelcast.proxy.map import BlockingMap
 
-from throughline import map_patterns
+from throughline import main_thread, map_patterns
 from throughline.errors import RefusedError
+from throughline.futures import copy_outcome, started, succeeded
 from throughline.lock_format import DECLARATION, MAP
 from throughline.member_answer import MemberAnswer
 
@@ -51,15 +53,27 @@ class Caller:
         self._client = client
         self._process = os.getpid()
         self._closed = False
-        # Reentrant, because a signal handler may call close.
-        self._mutex = threading.RLock()
+        self._mutex = threading.Lock()
         self._number = 0
         self._session: Session | None = None
+        self._opening: OwnFuture[Session] | None = None
 
     def next_number(self) -> int:
         with self._mutex:
             self._number += 1
             return self._number
+
+    def warn_if_slow_to_leave_a_member(self, session_seconds: int) -> None:
+        """Hazelcast's Python client can wait for a frozen member until this timeout, and no renewal gets through meanwhile."""
+        timeout = self._client._config.heartbeat_timeout
+        if timeout > session_seconds / 2:
+            _log.warning(
+                "This client's heartbeat_timeout is %g s, and the locks' session lasts %d s, so a frozen member can cost it its locks."
+                " Create the client with heartbeat_timeout=%g.",
+                timeout,
+                session_seconds,
+                min(8, session_seconds / 2),
+            )
 
     def is_open(self) -> bool:
         return not self._closed and self._client.lifecycle_service.is_running()
@@ -97,8 +111,8 @@ class Caller:
         self.settings()
         return self._client.get_map(MAP).blocking()
 
-    def retry(self, key: str, step: Callable[[LocksMap], T | None]) -> T:
-        """Repeats a step until it has a result, fails for a lasting reason, or has used up the patience."""
+    def retry(self, key: str, step: Callable[[LocksMap], T | None], is_abandoned: Callable[[], bool] = lambda: False) -> T:
+        """Repeats a step until it has a result, fails for a lasting reason, has used up the patience, or nobody waits for it."""
         deadline, pause, last = time.monotonic() + _PATIENCE_SECONDS, 0.001, None
         while True:
             self.require_usable()
@@ -115,30 +129,42 @@ class Caller:
                     deadline = time.monotonic() + _PATIENCE_SECONDS
                 last, pause = error, min(2 * pause, 0.25)
                 time.sleep(pause)
-            if time.monotonic() >= deadline:
+            if time.monotonic() >= deadline or is_abandoned():
                 story = f"The grid has not served {key!r} for {_PATIENCE_SECONDS} s. Check its status, and try again."
                 raise RefusedError("SHARD_UNAVAILABLE", story) from last
 
     def session(self) -> Session:
-        """Returns a living session. Threads do not wait for each other here, or their patience would add up in an outage."""
+        """Returns a living session. Threads that need one at the same time share the try, so their patience does not add up."""
         while (current := self._session) is None or not current.is_alive():
-            # Each try has a new id, so a write that arrives late cannot revive a session. An unused one just expires.
-            opened = self.retry(_session_key(self.id), lambda map: Session(self, map))
+            own: OwnFuture[Session] = OwnFuture()
             with self._mutex:
-                self.require_usable()
-                if self._session is current:
-                    opened.heartbeat.start()
-                    self._session = opened
+                if self._session is not current:
+                    continue
+                opening = self._opening = own if self._opening is None or self._opening.done() else self._opening
+            if opening is own:
+                copy_outcome(own, started(lambda: succeeded(self._open_session())))
+            opening.result()
         return current
 
-    def session_exists(self, session: str) -> bool:
+    def _open_session(self) -> Session:
+        # Each try has a new id, so a write that arrives late cannot revive a session. An unused one just expires.
+        opened = self.retry(_session_key(self.id), lambda map: Session(self, map))
+        with self._mutex:
+            self.require_usable()
+            opened.heartbeat.start()
+            self._session = opened
+        return opened
+
+    def session_exists(self, session: str, is_abandoned: Callable[[], bool] = lambda: False) -> bool:
         """Unlike a get, contains_key leaves no copy in a Near Cache."""
         key = _session_key(session)
-        return self.retry(key, lambda map: map.contains_key(key))
+        return self.retry(key, lambda map: map.contains_key(key), is_abandoned)
 
     def close(self) -> None:
-        if os.getpid() != self._process:
-            return  # The session is the parent's.
+        if os.getpid() == self._process:  # Otherwise the session is the parent's.
+            main_thread.blocking(self._close)
+
+    def _close(self) -> None:
         with self._mutex:
             self._closed = True
             session = self._session
@@ -164,6 +190,7 @@ class Session:
         self._interval = min(int(settings[_HEARTBEAT_SECONDS]), self._seconds / 3)
         self._renewed = time.monotonic()
         map.set(self._key, "1", self._seconds)
+        caller.warn_if_slow_to_leave_a_member(self._seconds)
 
     def is_alive(self) -> bool:
         """Asks the grid only if the renewals have fallen behind."""

@@ -5,7 +5,7 @@ with replace_if_same. Each try leaves its own number in the entry. If the caller
 that try's results stand. Otherwise the calls are applied anew. Even a call that changes nothing needs a write, because a read can come
 from a fenced member, or show a commit that no standby has yet.
 
-Batches run on a thread of their own, so a KeyboardInterrupt only ends a wait. The call goes on, and later calls come after it.
+Batches run on a thread of their own, so a KeyboardInterrupt only ends a wait (main_thread.py). The call goes on, and later calls come after it.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from concurrent.futures import Future
 from contextlib import suppress
 from typing import Generic, TypeVar
 
+from throughline import main_thread
 from throughline.errors import RefusedError, UnknownOutcomeError
 from throughline.lock_caller import Caller, LocksMap
 from throughline.lock_format import MAP, Entry
@@ -45,15 +46,15 @@ class Register(Generic[S]):
         self._waiting: dict[Future[S], Callable[[S], S]] = {}
         self._busy = False
 
-    def peek(self) -> S:
+    def peek(self, is_abandoned: Callable[[], bool] = lambda: False) -> S:
         """Returns a recent state, which may be out of date or not durable."""
-        text = self.last_seen = self.caller.retry(self.key, self.read)
+        text = self.last_seen = self.caller.retry(self.key, self.read, is_abandoned)
         return self.parse(text)[1]
 
     def change(self, function: Callable[[S], S]) -> S:
         """Returns the state before the change. The function can run several times."""
         self.caller.require_usable()
-        return self.submit(function).result()
+        return main_thread.result_of(lambda: self.submit(function))
 
     def submit(self, function: Callable[[S], S]) -> Future[S]:
         answer: Future[S] = Future()
@@ -65,7 +66,7 @@ class Register(Generic[S]):
         return answer
 
     def _serve(self) -> None:
-        """Only this thread sets the flag, because an interrupted caller could leave it set without a worker."""
+        """Only this thread sets the flag, so it is never set without a worker."""
         with self._mutex:
             if self._busy:
                 return

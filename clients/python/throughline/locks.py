@@ -10,6 +10,7 @@ from weakref import WeakValueDictionary
 
 from hazelcast.client import HazelcastClient
 
+from throughline import main_thread
 from throughline.atomic_long import AtomicLong
 from throughline.fenced_lock import FencedLock, Holds
 from throughline.lock_caller import Caller
@@ -33,7 +34,7 @@ class LocksAndCounters:
                 " Under asyncio, create such a client too, and run each counter call or whole locked block in asyncio.to_thread."
             )
         self._caller = Caller(hazelcast_client)
-        self._holds = Holds()
+        self._holds: Holds = {}
         self._mutex = threading.Lock()
         # Applications take a lock for each order or user, so objects that nobody refers to are dropped.
         self._registers: WeakValueDictionary[str, Register[Any]] = WeakValueDictionary()
@@ -44,12 +45,12 @@ class LocksAndCounters:
     def get_atomic_long(self, name: str) -> AtomicLong:
         """Raises RefusedError if the name is invalid, the user lacks the right, or a member does not store locks and counters."""
         _, key = parse_name("counter", name)
-        return AtomicLong(self._register(key, parse_number))
+        return self._opened(lambda: AtomicLong(self._register(key, parse_number)))
 
     def get_lock(self, name: str) -> FencedLock:
         """Raises RefusedError as :meth:`get_atomic_long` does."""
         base, key = parse_name("lock", name)
-        return self._shared(self._locks, key, FencedLock(base, self._register(key, LockState.parse), self._holds))
+        return self._opened(lambda: self._shared(self._locks, key, FencedLock(base, self._register(key, LockState.parse), self._holds)))
 
     def close(self) -> None:
         """Refuses further calls, and frees this instance's locks. It waits up to 5 s for that, and leaves the client running."""
@@ -60,6 +61,10 @@ class LocksAndCounters:
 
     def __exit__(self, *error: object) -> None:
         self.close()
+
+    def _opened(self, open: Callable[[], T]) -> T:
+        self._caller.require_usable()
+        return main_thread.blocking(open)
 
     def _register(self, key: str, parser: Callable[[str], T]) -> Register[T]:
         # A missing right shows here. From lock(), the error of a finally block's unlock() would hide it.

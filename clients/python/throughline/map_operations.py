@@ -15,9 +15,10 @@ from throughline import time_to_live
 from throughline.cache import Cache
 from throughline.conversions import Conversions
 from throughline.copies import DirectWrite
+from throughline.documents import Document
 from throughline.errors import RefusedError
 from throughline.fallbacks import Fallbacks, Route
-from throughline.futures import failed, flattened
+from throughline.futures import failed, flattened, start_for, uncancellable
 from throughline.invalidations import Invalidations
 from throughline.key_order import Place, Turn
 from throughline.near_copies import NearCopies
@@ -32,7 +33,7 @@ from throughline.row_documents import RowFields, row_fields
 from throughline.rows import Column, InvalidRow, K
 from throughline.schema_registration import registering_schemas
 from throughline.serialization import Serialization
-from throughline.settings import MapSettings
+from throughline.settings import MapSettings, ValueFormat
 from throughline.side_by_side import Call, Pace, all_written, answers, outcomes, side_by_side
 from throughline.statements import Kind
 from throughline.stored_values import StoredValues
@@ -91,7 +92,22 @@ class MapOperations(Generic[V]):
 
     @timed
     def replace(self, key: object, expected: V, value: V) -> "Future[Decision[V]]":
+        if isinstance(expected, (dict, list, Document)) and self.settings.value_format is ValueFormat.JSON and not self.settings.shape:
+            key, expected, value = self.snapshots(key, expected, value)
+            return self._replace_document(key, expected, expected, value)
         return self._write_one(self._decide, Kind.REPLACE, key, [value, expected])
+
+    def _replace_document(self, key: object, document: Any, spelling: V, value: V) -> "Future[Decision[V]]":
+        """The shard compares bytes. If it has the same document in another spelling, this asks again with that one."""
+        result = uncancellable()
+
+        def again_if_same(decided: "Future[Decision[V]]") -> "Future[Decision[V]]":
+            current = decided.result().current
+            return self._replace_document(key, document, current, value) if current and document.is_spelt_by(current) else decided
+
+        asked = self._write_one(self._decide, Kind.REPLACE, key, [value, spelling])
+        asked.add_done_callback(lambda decided: start_for(result, partial(again_if_same, decided)))
+        return result
 
     def put_all(self, entries: Mapping[K, V], aside: bool = False) -> "Future[Dict[K, ServedBy]]":
         send = partial(self._put_many, self._put_of_many, self.fallbacks.pace, all_written, entries)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable, Hashable, Iterable
 from concurrent.futures import Future
@@ -12,6 +11,7 @@ from typing import Any, TypeVar
 
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 
+from throughline import main_thread
 from throughline.conversions import Conversions
 from throughline.fallbacks import Fallbacks, Route
 from throughline.futures import failed, flattened, succeeded
@@ -80,7 +80,7 @@ class OrderedCalls:
 
     def _entering(self, enter: Callable[[Hashable], Future[R]]) -> Future[R]:
         """A key of a new Compact class has no bytes until its schema is registered. The caller's later calls wait for that too."""
-        caller = threading.current_thread(), self.settings.name
+        caller = main_thread.caller(), self.settings.name
         if not self._order.is_busy(caller):
             with suppress(SchemaNotReplicatedError):
                 return enter(caller)

@@ -19,7 +19,7 @@ class ServedBy(Enum):
 
 @dataclass(frozen=True)
 class Reading(Generic[V]):
-    """What a key has.
+    """What a key has. It is false if the key is absent, and true for any value, also an empty one.
 
     Attributes:
         value: None where the key is absent.
@@ -28,10 +28,13 @@ class Reading(Generic[V]):
     value: Optional[V]
     served_by: ServedBy
 
+    def __bool__(self) -> bool:
+        return self.value is not None
+
 
 @dataclass(frozen=True)
 class Decision(Generic[V]):
-    """What the shard made of a conditional write.
+    """What the shard made of a conditional write. It is true if the write was applied.
 
     Attributes:
         applied: whether it was written.
@@ -41,6 +44,9 @@ class Decision(Generic[V]):
     applied: bool
     current: Optional[V]
 
+    def __bool__(self) -> bool:
+        return self.applied
+
     @property
     def served_by(self) -> ServedBy:
         return ServedBy.SHARD
@@ -48,7 +54,7 @@ class Decision(Generic[V]):
 
 @dataclass(frozen=True)
 class Outcome(Generic[R]):
-    """What became of one key in ``put_each`` or ``get_each``.
+    """What became of one key in ``put_each`` or ``get_each``. It is false if the key has failed.
 
     Attributes:
         answer: what ``put`` or ``get`` returns; None where it failed.
@@ -57,6 +63,9 @@ class Outcome(Generic[R]):
 
     answer: Optional[R]
     error: Optional[ThroughlineError]
+
+    def __bool__(self) -> bool:
+        return self.error is None
 
     def or_raise(self) -> R:
         """The answer, or else the error."""

@@ -260,7 +260,7 @@ class _JsonValues(ValueType):
 
     def column(self, value: Any) -> str:
         if not isinstance(value, HazelcastJsonValue):
-            raise _wrong_type(value, "HazelcastJsonValue (value-format: json)")
+            raise _wrong_type(value, "HazelcastJsonValue, dict or list (value-format: json)")
         text = self._text(value.to_string())
         _check_json(text)
         return text

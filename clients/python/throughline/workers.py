@@ -15,6 +15,8 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
+from throughline import main_thread
+
 T = TypeVar("T")
 
 
@@ -95,7 +97,7 @@ def on_new_thread(work: Callable[[], T], name: str) -> Future[T]:
     """Runs the work on a thread of its own, or on the caller's if Python can start no thread."""
     future: Future[T] = Future()
     try:
-        threading.Thread(target=_complete, args=(future, work), name=name).start()
+        threading.Thread(target=_complete, args=(future, work), name=name, daemon=main_thread.caller().daemon).start()
     except RuntimeError:
         _complete(future, work)
     return future

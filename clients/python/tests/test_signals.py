@@ -1,0 +1,138 @@
+"""A signal handler raises an exception at seeded, random moments of each kind of call, as a task queue's time limit does."""
+
+import asyncio
+import random
+import signal
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+
+import pytest
+import throughline
+from conftest import fresh_key
+from hazelcast import HazelcastClient
+from patience import PATIENCE
+
+ROUNDS = 300
+
+
+class TimeLimit(TimeoutError):
+    """It is an OSError, which the client and Hazelcast retry where they can see it."""
+
+
+@contextmanager
+def time_limit(seconds: float) -> Iterator[list[bool]]:
+    """The list gets an element when the limit strikes."""
+    struck: list[bool] = []
+
+    def strike(*_: object) -> None:
+        struck.append(True)
+        raise TimeLimit
+
+    before = signal.signal(signal.SIGALRM, strike)
+    try:
+        signal.setitimer(signal.ITIMER_REAL, seconds)
+        yield struck
+    finally:
+        try:
+            signal.setitimer(signal.ITIMER_REAL, 0)
+        finally:
+            signal.signal(signal.SIGALRM, before)
+
+
+def interrupt_often(call: Callable[[], object], check: Callable[[int], None]) -> None:
+    chance, struck, armed = random.Random(102), [], []
+
+    def strike(_: int, frame) -> None:
+        # Python drops an exception of a weak reference's callback, whoever has made it.
+        if armed and "weakref" not in frame.f_code.co_filename:
+            struck.append(True)
+            raise TimeLimit
+
+    for number in range(ROUNDS):
+        signal.signal(signal.SIGALRM, strike)
+        struck.clear()
+        with suppress(TimeLimit):
+            try:
+                armed.append(True)
+                signal.setitimer(signal.ITIMER_REAL, 10 ** chance.uniform(-5.5, -2))
+                call()
+                assert not struck, "the call has swallowed the exception"
+            finally:
+                armed.clear()
+        signal.setitimer(signal.ITIMER_REAL, 0)
+        with time_limit(PATIENCE):
+            check(number)
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        lambda kv, key: kv.put(key, "a"),
+        lambda kv, key: [kv.get(key), kv.remove(key), kv.put_if_absent(key, "a")],
+        lambda kv, key: [kv.put_all({key: "a", key + "b": "b"}), kv.get_all([key, key + "b"])],
+    ],
+    ids=["put", "direct", "many"],
+)
+def test_a_map_works_after_each_interrupted_call(patient_grid: throughline.ResilientGrid, key: str, call):
+    kv = patient_grid.map("kv")
+
+    def check(number: int) -> None:
+        kv.put(key, str(number))
+        assert kv.get(key).value == str(number)
+
+    interrupt_often(lambda: call(kv, key), check)
+
+
+def test_a_later_event_loop_works_after_an_interrupted_task(patient_grid: throughline.ResilientGrid, key: str):
+    kv, later = patient_grid.async_map("kv"), asyncio.new_event_loop()
+    loop, calls = asyncio.new_event_loop(), [kv.put(key, "a")]
+
+    def first_step() -> None:
+        """This is all of a call that runs on the loop's thread, apart from asyncio's own code."""
+        asyncio._set_running_loop(loop)
+        calls[-1].send(None)
+
+    def check(number: int) -> None:
+        asyncio._set_running_loop(None)
+        calls.pop().close()
+        calls.append(kv.put(key, "a"))
+        later.run_until_complete(kv.put(key, str(number)))
+        assert later.run_until_complete(kv.get(key)).value == str(number)
+
+    try:
+        interrupt_often(first_step, check)
+    finally:
+        asyncio._set_running_loop(None)
+        calls.pop().close()
+        loop.close()
+        later.close()
+
+
+def test_locks_and_counters_work_after_each_interrupted_call(client: HazelcastClient):
+    name = fresh_key()
+    with throughline.LocksAndCounters(client) as ours, throughline.LocksAndCounters(client) as theirs:
+        lock, numbers = ours.get_lock(name), []
+
+        def call() -> None:
+            ours.get_lock(name).lock()
+            lock.unlock()
+            numbers.append(ours.get_atomic_long(name).increment_and_get())
+
+        def check(_: int) -> None:
+            # The exception may have come between the two calls.
+            if lock.is_locked_by_current_thread():
+                lock.unlock()
+            with theirs.get_lock(name):
+                numbers.append(ours.get_atomic_long(name).increment_and_get())
+
+        interrupt_often(call, check)
+        assert numbers == sorted(set(numbers))
+
+
+def test_a_write_of_the_main_thread_passes_that_threads_own_key_lock(patient_grid: throughline.ResilientGrid, key: str):
+    stock = patient_grid.hazelcast.get_map("kv").blocking()
+    stock.lock(key)
+    try:
+        assert patient_grid.map("kv").put(key, "a") is throughline.ServedBy.CACHE
+    finally:
+        stock.unlock(key)
