@@ -20,6 +20,9 @@ final class QuoteEscapedLines {
 
     static final String ADVICE = "If MySQL wrote the file with ESCAPED BY '\"', pass --null '\"N'";
 
+    /** An opening quote before the escape of a NUL looks like a doubled quote before a 0. */
+    private static final String OPENS_WITH_NUL = "\"\"0";
+
     private final LineReader lines;
     private final char separator;
     private final int columns;
@@ -94,7 +97,11 @@ final class QuoteEscapedLines {
             return false;
         }
         int quote = loneQuote(text, end);
-        return end == text.length() ? !goesOn(line, place) : quote < 0 || !endsField(text, quote + 1);
+        // A BIT(1) that is 0 ends like such a text. If it was one, the row has too many fields and is refused.
+        int nul = text.indexOf(separator + OPENS_WITH_NUL, end);
+        return end == text.length()
+                ? !goesOn(line, place)
+                : quote < 0 || !endsField(text, quote + 1) || (nul >= 0 && nul < quote);
     }
 
     /** Tells whether the line break behind the field at this place belongs to its value. */
@@ -111,10 +118,9 @@ final class QuoteEscapedLines {
         return endsAlike ? quote >= 0 && quote == next.text().length() - 1 : quote < 0;
     }
 
-    /** An opening quote before the escape of a NUL looks like a doubled quote before a 0. */
     private boolean mayEndWithNul(String text) {
         int quote = text.indexOf('"');
-        return text.startsWith("\"\"0", quote)
+        return text.startsWith(OPENS_WITH_NUL, quote)
                 && (quote == 0 || text.charAt(quote - 1) == separator)
                 && text.chars().limit(quote).filter(each -> each == separator).count() == columns - 1;
     }

@@ -138,6 +138,14 @@ class CsvDialectsTest {
     }
 
     @Test
+    void a_bit_that_is_0_may_follow_a_null_and_never_merges_two_rows() throws IOException {
+        assertThat(rows(read("id,title,amount,body\n2,\"N,\"\"0\",\"a\"\n", QUOTE_ESCAPES)))
+                .containsExactly(new Row(2, null, 0L, "a"));
+        assertThatThrownBy(() -> read("id,body\n1,\"a\"\n2,\"\"0b\"\n", QUOTE_ESCAPES))
+                .hasMessageContaining("begins with a NUL");
+    }
+
+    @Test
     void a_bit_of_mysql_is_a_number() throws IOException {
         assertThat(rows(read("id\tamount\n1\t\1\n2\t\\0\n3\t0x01\n", ESCAPES)))
                 .extracting(Row::amount)

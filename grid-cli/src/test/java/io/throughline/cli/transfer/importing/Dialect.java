@@ -63,7 +63,7 @@ enum Dialect {
         return switch (this) {
             case MYSQL, MYSQL_ENCLOSED, MYSQL_OPTIONALLY_ENCLOSED, R -> true;
             // A closing quote behind a separator could also open the next field.
-            case ESCAPED_BY_QUOTES -> !text.matches("(?s)[,;|\t\r\n].*|N[\r\n].*");
+            case ESCAPED_BY_QUOTES -> !text.matches("(?s)[,;|\t\r\n].*|N[\r\n].*|N.*\"0.*");
             case PANDAS -> !text.isEmpty();
             case SQLCMD -> !text.matches("(?s).*[\r\n].*|.* |\\s*NULL\\s*");
             case SQLCMD_TRIMMED -> SQLCMD.canWrite(text) && !text.matches(".*[,;|\t].*");
