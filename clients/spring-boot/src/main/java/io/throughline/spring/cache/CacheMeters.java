@@ -2,6 +2,7 @@ package io.throughline.spring.cache;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -13,10 +14,15 @@ record CacheMeters(Counter hits, Counter misses, Counter puts, Counter evictions
     static CacheMeters of(MeterRegistry registry, String cache) {
         Tags tags = Tags.of("cache", cache, "name", cache, "cache.manager", "cacheManager");
         return new CacheMeters(
-                registry.counter("cache.gets", tags.and("result", "hit")),
-                registry.counter("cache.gets", tags.and("result", "miss")),
-                registry.counter("cache.puts", tags),
-                registry.counter("cache.evictions", tags));
+                counter(registry, "cache.gets", tags.and("result", "hit")),
+                counter(registry, "cache.gets", tags.and("result", "miss")),
+                counter(registry, "cache.puts", tags),
+                counter(registry, "cache.evictions", tags));
+    }
+
+    /** The Micrometer of Spring Boot 3.2 lacks the overload that takes {@link Tags}. */
+    private static Counter counter(MeterRegistry registry, String name, Iterable<Tag> tags) {
+        return registry.counter(name, tags);
     }
 
     Cache.@Nullable ValueWrapper counted(Cache.@Nullable ValueWrapper found) {
