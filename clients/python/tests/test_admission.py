@@ -5,7 +5,6 @@ import asyncio
 import pytest
 import throughline
 from conftest import Open, fresh_key
-from patience import PATIENCE
 from shards import Shards
 from test_breaker import Clock
 from throughline.admission import Admission, Progress
@@ -106,4 +105,4 @@ def test_a_waiting_put_continues_if_its_task_is_cancelled(resilient: throughline
     fall_behind(monkeypatch)
     with pytest.raises(asyncio.TimeoutError):
         asyncio.run(asyncio.wait_for(resilient.async_map("kv").put(key, "v"), 0.05))
-    assert resilient._operations("kv").get(key).result(PATIENCE).value == "v"
+    assert resilient.map("kv").get(key).value == "v"
