@@ -235,7 +235,8 @@ public final class CsvReader implements EntryReader {
 
     private @Nullable Parsed entry(Line first, Line last, CsvFields record) {
         if (!record.complete()) {
-            return malformed(first, last, record.problem() + extent(first, last) + hint(true));
+            boolean quotesAreWrong = !record.problem().equals(CsvFields.TOO_MANY_FIELDS);
+            return malformed(first, last, record.problem() + extent(first, last) + hint(quotesAreWrong));
         }
         boolean exported = header.mayBeExported(record.fields());
         if (record.areBlank() && !exported) {
