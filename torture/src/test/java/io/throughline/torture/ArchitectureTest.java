@@ -34,12 +34,12 @@ final class ArchitectureTest {
 
     /**
      * BackupReader looks into a backup's memory to check the product, so it must not use the product's own code for that. InvalidationLoss
-     * and MemberConnections serve faults for which Hazelcast has no API.
+     * and MemberConnections serve faults for which Hazelcast has no API, and MigrationReports hears migrations that its API misses.
      */
     @ArchTest
     static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(BackupReader|InvalidationLoss|MemberConnections)(\\$.*)?")
+            .haveNameNotMatching(".*\\.(BackupReader|InvalidationLoss|MemberConnections|MigrationReports)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");
