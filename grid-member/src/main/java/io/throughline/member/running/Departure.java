@@ -70,6 +70,9 @@ final class Departure {
         }
         long start = System.nanoTime();
         boolean isLite = handOver();
+        if (lease.hang().isPresent() || !hazelcast.getLifecycleService().isRunning()) {
+            return false; // The handover has ended only because this member was found to hang, or was fenced.
+        }
         // Hazelcast cannot call a handover off, and may have removed another member meanwhile.
         if (isNeeded() && !patience.hasPassed() && (!isLite || voteAgain())) {
             isLite = false;
