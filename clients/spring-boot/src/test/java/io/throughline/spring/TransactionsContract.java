@@ -238,7 +238,7 @@ abstract class TransactionsContract {
         committed(() -> {
             accounts.find(id + "read", 1);
             CompletableFuture.runAsync(() -> accounts.close(id + "read")).join();
-            accounts.findLater(id + "late", late);
+            var unused = accounts.findLater(id + "late", late);
             accounts.close(id + "late");
             CompletableFuture.runAsync(() -> late.complete(1)).join();
         });
@@ -310,7 +310,9 @@ abstract class TransactionsContract {
     @Test
     void a_future_that_ends_after_a_rollback_leaves_no_result() {
         CompletableFuture<Integer> balance = new CompletableFuture<>();
-        rolledBack(PROPAGATION_REQUIRED, () -> accounts.saveLater(id, balance));
+        rolledBack(
+                PROPAGATION_REQUIRED,
+                () -> assertThat(accounts.saveLater(id, balance)).isNotDone());
 
         balance.complete(999);
 

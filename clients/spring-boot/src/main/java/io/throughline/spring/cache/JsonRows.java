@@ -154,6 +154,9 @@ final class JsonRows {
 
     /** Returns a failure's message without the excerpt of the JSON that Jackson adds. */
     static String reason(Exception failure) {
+        if (failure instanceof UnfitRowException) {
+            return String.valueOf(failure.getMessage());
+        }
         return failure instanceof JsonProcessingException jackson ? jackson.getOriginalMessage() : failure.toString();
     }
 }

@@ -8,9 +8,4 @@ final class UnfitRowException extends IOException {
     UnfitRowException(String difference) {
         super(difference + ", so another version of the class has written it");
     }
-
-    @Override
-    public String toString() {
-        return String.valueOf(getMessage());
-    }
 }
