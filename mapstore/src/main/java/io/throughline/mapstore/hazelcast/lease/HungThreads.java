@@ -55,6 +55,9 @@ final class HungThreads {
                         0, Math.min(threads.getPartitionThreadCount(), node.partitionService.getPartitionCount()))
                 .mapToObj(partition -> new Watched(threads, partition, Math.max(BUSY_SECONDS, longestTask)))
                 .toList();
+        // Only an answered probe shows which thread to look at, so the first ones must precede any call that could
+        // hang.
+        all.forEach(Watched::look);
         Daemons.start("throughline-hung-threads", () -> {
             while (!closed.getAsBoolean() && node.getState() != NodeState.SHUT_DOWN) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
