@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from copy import copy
 from pathlib import Path
 from queue import SimpleQueue
 from typing import Any
@@ -69,9 +70,15 @@ def eventually(condition: Callable[[], object]) -> None:
 
 
 def published(client: HazelcastClient, settings: dict[str, str], clear: bool = False) -> Any:
-    """Within this context, the oldest member seems to have these settings."""
+    """Within this context, the members seem to have these settings.
+
+    The client's own objects would not keep them, because it replaces those each time it asks another member for the cluster view.
+    """
     attributes = {f"throughline.locks.{name}": value for name, value in settings.items()}
-    return patch.dict(client.cluster_service.get_members()[0].attributes, attributes, clear=clear)
+    members = [copy(member) for member in client.cluster_service.get_members()]
+    for member in members:
+        member.attributes = attributes if clear else {**member.attributes, **attributes}
+    return patch.object(client.cluster_service, "get_members", lambda: members)
 
 
 def impatient() -> Any:
