@@ -1,8 +1,10 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.impl.JoinRequest;
+import com.hazelcast.spi.exception.SilentException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.writer.GridMembers;
@@ -10,6 +12,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +59,9 @@ public final class JoinCheck implements InvocationHandler {
                     new GridMembers.Applicant(request.getAddress(), request.getAttributes(), request.isLiteMember()),
                     node.getClusterService().getMembers());
             if (refusal != null) {
+                if (!isConnected(request.getUuid())) {
+                    throw new ApplicantGone();
+                }
                 throw new StartRefusedException(refusal);
             }
         }
@@ -64,5 +70,19 @@ public final class JoinCheck implements InvocationHandler {
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
+    }
+
+    private boolean isConnected(UUID applicant) {
+        return node.getServer().getConnectionManager(EndpointQualifier.MEMBER).getConnections().stream()
+                .anyMatch(connection -> connection.isAlive() && applicant.equals(connection.getRemoteUuid()));
+    }
+
+    /**
+     * Ends a request without an answer. An applicant can ask twice, and shut down at the first refusal. Hazelcast would then offer the second
+     * one to its address for 1.5 s ({@code TcpServerConnectionManagerBase.send}), and so stop the next member that starts there. This is an
+     * error because Hazelcast answers every exception.
+     */
+    private static final class ApplicantGone extends Error implements SilentException {
+        private static final long serialVersionUID = 1;
     }
 }
