@@ -86,6 +86,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     @Override
     public void prepare(GridRecordStore records) {
         records.onChangedRows(keys -> rowsChanged(records.getName(), records.getPartitionId(), keys));
+        records.onClearedRows(keys -> tellFills(records.getName(), records.getPartitionId(), keys));
     }
 
     /** @param keys null if any row of the partition may have changed */
@@ -113,6 +114,10 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
                 changes.begin(this::later, () -> fills.remove(cache));
             }
         }
+    }
+
+    private void tellFills(String map, int partition, List<Data> keys) {
+        fills.values().forEach(fill -> fill.note(map, partition, keys));
     }
 
     private void note(Place place, Consumer<Doubt> change) {
@@ -251,9 +256,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
         int next = Math.min(KEYS_EACH_OPERATION, keys.size());
         List<Data> some = keys.subList(0, next);
         CompletableFuture<?> first = new RepublishOperation(
-                        place.map(),
-                        some,
-                        () -> fills.values().forEach(fill -> fill.note(place.map(), place.partition(), some)))
+                        place.map(), some, () -> tellFills(place.map(), place.partition(), some))
                 .start(engine, place.partition());
         return next == keys.size()
                 ? first

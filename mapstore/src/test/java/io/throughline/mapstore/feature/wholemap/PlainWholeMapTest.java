@@ -17,6 +17,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapEvent;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.MapEvictedListener;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
@@ -244,22 +245,10 @@ class PlainWholeMapTest {
         soon().until(cache::isEmpty);
     }
 
-    /** The fill stops at one row, until the query cache has heard of the changes. Hazelcast sends them after up to 5 s. */
     @Test
     void changes_during_a_slow_fill_are_not_overwritten_by_its_older_rows() throws Exception {
         IMap<String, String> map = filled("client", "slow");
-        Set<String> heard = ConcurrentHashMap.newKeySet();
-        EntryAdapter<String, String> listener = new EntryAdapter<>() {
-            @Override
-            public void onEntryEvent(EntryEvent<String, String> event) {
-                heard.add(event.getKey());
-            }
-        };
-        map.set("stop", "here");
-        CompletableFuture<QueryCache<String, String>> filling =
-                CompletableFuture.supplyAsync(() -> map.getQueryCache("slow", listener, new Stopping(), true));
-        try {
-            soon().until(() -> Stopping.SEEN.size() > 3 && Stopping.SEEN.contains("stop"));
+        assertFillSurvives(map, () -> {
             List<String> read =
                     Stopping.SEEN.stream().filter(ENTRIES::containsKey).toList();
             map.set(read.get(0), "through a member");
@@ -267,9 +256,35 @@ class PlainWholeMapTest {
                     .formatted(read.get(1), map.getName()));
             Evictor.of(client).evict(map.getName(), read.get(1)).join();
             map.delete(read.get(2));
-            soon().atMost(Duration.ofSeconds(30)).until(() -> heard.containsAll(read.subList(0, 2)));
+        });
+    }
+
+    @Test
+    void a_clear_during_a_slow_fill_is_not_undone_by_its_older_rows() throws Exception {
+        IMap<String, String> map = filled("client", "slow-cleared");
+        assertFillSurvives(map, map::clear);
+    }
+
+    /**
+     * One member's fill stops at a row, until the query cache has heard that member's events. Hazelcast sends them after up to 5 s. The
+     * other member's events are no signal, because its fill may still take them into its answer.
+     */
+    private void assertFillSurvives(IMap<String, String> map, Runnable changes) throws Exception {
+        String last = grid.keysOf(grid.ownersOf("stop").get(0), "last-").get(0);
+        Set<String> heard = ConcurrentHashMap.newKeySet();
+        EntryAddedListener<String, String> listener = event -> heard.add(event.getKey());
+        map.set("stop", "here");
+        Stopping.SEEN.clear();
+        Stopping.goOn = new CompletableFuture<>();
+        CompletableFuture<QueryCache<String, String>> filling =
+                CompletableFuture.supplyAsync(() -> map.getQueryCache("slow", listener, new Stopping(), true));
+        try {
+            soon().until(() -> Stopping.SEEN.size() > 3 && Stopping.SEEN.contains("stop"));
+            changes.run();
+            map.set(last, "change");
+            soon().until(() -> heard.contains(last));
         } finally {
-            Stopping.GO_ON.complete(true);
+            Stopping.goOn.complete(true);
         }
 
         QueryCache<String, String> cache = filling.get();
@@ -278,12 +293,12 @@ class PlainWholeMapTest {
 
     private record Stopping() implements Predicate<String, String> {
         static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
-        static final CompletableFuture<Boolean> GO_ON = new CompletableFuture<>();
+        static volatile CompletableFuture<Boolean> goOn = new CompletableFuture<>();
 
         @Override
         public boolean apply(Map.Entry<String, String> entry) {
             SEEN.add(entry.getKey());
-            return !entry.getKey().equals("stop") || GO_ON.join();
+            return !entry.getKey().equals("stop") || goOn.join();
         }
     }
 

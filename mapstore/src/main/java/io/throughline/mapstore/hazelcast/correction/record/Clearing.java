@@ -48,6 +48,7 @@ final class Clearing {
             state.getOperation().invalidateNearCache(key);
             answers.add(key, done);
         }
+        store.rowsCleared(keys(state));
         state.setResult(answers);
     }
 }

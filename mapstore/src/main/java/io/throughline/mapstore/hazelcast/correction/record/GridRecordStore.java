@@ -99,6 +99,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private Runnable onNestedCall = () -> {};
     private Runnable onOwnExpiry = () -> {};
     private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
+    private Consumer<List<Data>> onClearedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
     private Consumer<Data> onWrite = key -> {};
@@ -319,6 +320,15 @@ public class GridRecordStore extends DefaultRecordStore {
      */
     public void rowsChanged(@Nullable List<Data> keys) {
         onChangedRows.accept(keys);
+    }
+
+    /** Sets who is told of the keys whose rows a {@code clear} deletes. Its one event names no key. */
+    public void onClearedRows(Consumer<List<Data>> listener) {
+        onClearedRows = listener;
+    }
+
+    void rowsCleared(List<Data> keys) {
+        onClearedRows.accept(keys);
     }
 
     /** Tells whether the running operation only brings rows into memory, for {@code loadAll} or {@code initial-load}. */
