@@ -1,10 +1,14 @@
 """A signal handler raises an exception at seeded, random moments of each kind of call, as a task queue's time limit does."""
 
 import asyncio
+import importlib
 import random
 import signal
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 import throughline
@@ -136,3 +140,29 @@ def test_a_write_of_the_main_thread_passes_that_threads_own_key_lock(patient_gri
         assert patient_grid.map("kv").put(key, "a") is throughline.ServedBy.CACHE
     finally:
         stock.unlock(key)
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        "grid.map('objects').put(key, Plan('basic'))",
+        "grid.map('objects').put_all({key: Plan('basic')})",
+        "grid.map('objects').get_all([Plan(key)]), grid.map('objects').put(key, Plan('basic'))",
+        "asyncio.run(grid.async_map('objects').put(key, Plan('basic')))",
+    ],
+    ids=["put", "many", "key", "asyncio"],
+)
+def test_a_module_stores_an_object_of_its_own_class_while_it_is_imported(
+    patient_grid: throughline.ResilientGrid, key: str, call: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    """Servers import their application, and pickle on another thread would wait for the end of that import."""
+    program = f"import asyncio, collections\nfrom given import grid, key\nPlan = collections.namedtuple('Plan', 'name')\n{call}"
+    (tmp_path / "seeding.py").write_text(program)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setitem(sys.modules, "given", SimpleNamespace(grid=patient_grid, key=key))
+    try:
+        with time_limit(PATIENCE):
+            importlib.import_module("seeding")
+        assert patient_grid.map("objects").get(key).value.name == "basic"
+    finally:
+        sys.modules.pop("seeding", None)

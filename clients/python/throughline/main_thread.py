@@ -19,6 +19,7 @@ from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
 from queue import Empty, SimpleQueue
+from types import FrameType
 from typing import Any, Generic, TypeVar
 
 from throughline.futures import started, succeeded
@@ -73,6 +74,14 @@ def is_current() -> bool:
     return threading.get_ident() == threading.main_thread().ident and not sys.is_finalizing()
 
 
+def is_importing() -> bool:
+    """Whether this thread runs a module's import. Pickle imports the module of each class, so on other threads it waits for that one."""
+    frame: FrameType | None = sys._getframe()
+    while frame and frame.f_code.co_filename != "<frozen importlib._bootstrap>":
+        frame = frame.f_back
+    return frame is not None
+
+
 def caller() -> threading.Thread:
     """Returns the thread whose work is being done."""
     stand_in = _stand_ins.get(os.getpid())
@@ -97,8 +106,8 @@ def result_of(begin: Callable[[], Future[R]]) -> R:
 
 
 def computed(work: Callable[[], R]) -> R:
-    """Returns the result of work that does not block."""
-    return result_of(partial(_done, work)) if is_current() else work()
+    """Returns the result of work that does not block, and may pickle."""
+    return result_of(partial(_done, work)) if is_current() and not is_importing() else work()
 
 
 def blocking(work: Callable[[], R]) -> R:

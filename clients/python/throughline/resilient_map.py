@@ -8,6 +8,7 @@ from throughline import main_thread
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.rows import K
+from throughline.settings import KeyFormat, ValueFormat
 from throughline.time_to_live import Ttl
 
 V = TypeVar("V")
@@ -28,6 +29,7 @@ class ResilientMap(Generic[V]):
 
     def __init__(self, operations: MapOperations[V]):
         self._operations = operations
+        self._may_pickle = operations.settings.key_format is KeyFormat.ANY or operations.settings.value_format is ValueFormat.ANY
 
     @property
     def name(self) -> str:
@@ -98,6 +100,9 @@ class ResilientMap(Generic[V]):
         fallbacks.refuse_if_forked()
         # A blocking call must not overtake the asynchronous calls that its thread has made before.
         fallbacks.admission.begin_all()
+        if self._may_pickle and main_thread.is_current() and main_thread.is_importing():
+            main_thread.catch_up()
+            return operation(*arguments).result()
         return main_thread.result_of(partial(operation, *arguments))
 
     def __repr__(self) -> str:
