@@ -51,6 +51,14 @@ def test_a_wrong_cluster_name_and_a_silent_member_are_named(grid: GridUnderTest,
         throughline.connect(grid.settings_file, [address_of(listener)], timeout=3)
 
 
+def test_threads_that_were_patched_after_the_import_are_named(grid: GridUnderTest, monkeypatch: pytest.MonkeyPatch):
+    """This is what gunicorn's gevent worker does with --preload."""
+    get_ident = threading.get_ident
+    monkeypatch.setattr(threading, "get_ident", lambda: get_ident())
+    with pytest.raises(RuntimeError, match="gevent.*Patch them first"):
+        throughline.connect(grid.settings_file, grid.members).close()
+
+
 def test_a_signal_ends_the_wait(grid: GridUnderTest, listener, no_thread_is_left):
     listener.listen()
     with pytest.raises(TimeLimit), time_limit(2):

@@ -19,6 +19,9 @@ _log = logging.getLogger("throughline")
 _FIRST_REPORT_SECONDS = 3.0
 _LONGEST_SILENCE_SECONDS = 30.0
 
+# gevent and eventlet replace this function. Neither Hazelcast's client nor this one works if they do so after its import.
+_GET_IDENT = threading.get_ident
+
 
 class _Closable(Protocol):
     def close(self) -> None: ...
@@ -41,6 +44,11 @@ class MemberWait:
 
     def run(self, open: Callable[[], G], timeout: float | None) -> G:
         """Opens the grid on another thread. If this call ends without it, all that it has opened is closed."""
+        if threading.get_ident is not _GET_IDENT:
+            raise RuntimeError(
+                "gevent or eventlet has patched Python's threads after throughline was imported. Patch them first."
+                " With gunicorn's --preload, call gevent.monkey.patch_all() at the top of its configuration file."
+            )
         begun, pause = time.monotonic(), _FIRST_REPORT_SECONDS
         end = math.inf if timeout is None else begun + timeout
         try:
