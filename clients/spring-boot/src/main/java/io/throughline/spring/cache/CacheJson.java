@@ -51,6 +51,7 @@ final class CacheJson {
                 // The search above misses them if they are spares. Jackson ignores a module that it has already.
                 .addModules(new Jdk8Module(), new JavaTimeModule())
                 .addModule(new SimpleModule("throughline-cache")
+                        .setSerializerModifier(new LeftOutNull.Installer())
                         .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
                         .addSerializer(Iterator.class, new SingleUse())
                         .addSerializer(BaseStream.class, new SingleUse()))

@@ -25,6 +25,9 @@ final class JsonFit {
         }
         for (Iterator<String> names = today.fieldNames(); names.hasNext(); ) {
             String name = names.next();
+            if (today.get(name).isNull() && row.has(LeftOutNull.MARK + name)) {
+                continue;
+            }
             String misfit = row.has(name) ? misfit(row.get(name), today.get(name)) : " is missing";
             if (misfit != null) {
                 return "." + name + misfit;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code ["throughline:exact", JSON]}, where the JSON has offsets, zones or decimals.
  *   <li>{@code ["throughline:typed", JSON]}, where the JSON also names the class of each value.
  * </ol>
+ *
+ * <p>If none passes, they are tried again with each {@link LeftOutNull} left out.
  *
  * <p>The starter of release 25e2933 knows only the first form, and may use the same rows during an upgrade. It must either get the
  * right result or fail. So the first form is used only if that release reads it correctly, and the others only if it cannot read them.
@@ -53,20 +56,28 @@ final class JsonRows {
     }
 
     String write(@Nullable Object result, JavaType type) throws NotCacheableException {
-        Optional<String> plain = plain(result, type);
+        try {
+            return write(result, type, /* leavesOutNulls= */ false);
+        } catch (NotCacheableException perhapsForNull) {
+            return write(result, type, /* leavesOutNulls= */ true);
+        }
+    }
+
+    private String write(@Nullable Object result, JavaType type, boolean leavesOutNulls) throws NotCacheableException {
+        Optional<String> plain = plain(LeftOutNull.requested(CacheJson.PLAIN.writer(), leavesOutNulls), result, type);
         if (plain.isPresent()) {
             return plain.get();
         }
         try {
-            return marked(EXACT, CacheJson.EXACT, result, type);
+            return marked(EXACT, LeftOutNull.requested(CacheJson.EXACT.writer(), leavesOutNulls), result, type);
         } catch (NotCacheableException needsClassNames) {
-            return marked(TYPED, typed, result, type);
+            return marked(TYPED, LeftOutNull.requested(typed.writer(), leavesOutNulls), result, type);
         }
     }
 
-    private Optional<String> plain(@Nullable Object result, JavaType type) {
+    private Optional<String> plain(ObjectWriter writer, @Nullable Object result, JavaType type) {
         try {
-            String row = CacheJson.PLAIN.writeValueAsString(result);
+            String row = writer.writeValueAsString(result);
             requireSame(result, CacheJson.PLAIN.readValue(row, type));
             requireSame(result, read(row, type));
             return Optional.of(row);
@@ -75,11 +86,11 @@ final class JsonRows {
         }
     }
 
-    private String marked(String mark, ObjectMapper mapper, @Nullable Object result, JavaType type)
+    private String marked(String mark, ObjectWriter writer, @Nullable Object result, JavaType type)
             throws NotCacheableException {
         String json;
         try {
-            json = mapper.writerFor(type).writeValueAsString(result);
+            json = writer.forType(type).writeValueAsString(result);
             requireSame(result, read(mark + json + "]", type));
         } catch (IOException | RuntimeException failure) {
             throw new NotCacheableException("Jackson cannot write it and read it back: " + reason(failure));

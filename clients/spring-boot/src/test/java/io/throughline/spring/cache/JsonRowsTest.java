@@ -162,6 +162,46 @@ class JsonRowsTest {
         assertThat(EARLIER_RELEASE.readValue(row, Customer.class)).isEqualTo(customer);
     }
 
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    static final class Profile {
+        public @Nullable Optional<String> nickname;
+        public Optional<String> title = Optional.empty();
+        public @Nullable List<String> tags;
+
+        public void setTags(List<String> tags) {
+            this.tags = List.copyOf(tags);
+        }
+    }
+
+    record Event(
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            JsonNode details,
+
+            Object at) {}
+
+    @Test
+    void a_null_that_comes_back_only_if_it_is_left_out_is_cached() throws Exception {
+        String row = rows.write(new Profile(), type(Profile.class));
+
+        assertSame(rows.read(row, type(Profile.class)), new Profile());
+        assertSame(EARLIER_RELEASE.readValue(row, Profile.class), new Profile());
+        for (Event event : List.of(new Event(null, "noon"), new Event(null, LONG_DECIMAL), new Event(null, BERLIN))) {
+            assertThat(rows.read(rows.write(event, type(Event.class)), type(Event.class)))
+                    .isEqualTo(event);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'id':7,'throughline:null:country':null,'items':[],'nanos':1}",
+                "{'throughline:null:id':null,'country':'DE','since':null,'items':[],'nanos':1}"
+            })
+    void a_null_that_was_left_out_stands_neither_for_another_property_nor_for_a_default(String row) {
+        assertThatThrownBy(() -> rows.read(row.replace('\'', '"'), type(Customer.class)))
+                .isInstanceOf(UnfitRowException.class);
+    }
+
     static Stream<Arguments> markedResults() {
         Map<String, Object> jdbcRow = new LinkedCaseInsensitiveMap<>();
         jdbcRow.putAll(Map.of("ID", 7L, "SUM", new BigDecimal("1.5"), "AT", new Timestamp(1_700_000_000_123L)));
