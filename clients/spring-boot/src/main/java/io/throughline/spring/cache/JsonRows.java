@@ -131,7 +131,7 @@ final class JsonRows {
         boolean isTyped = namesClasses(row);
         ObjectMapper mapper = isTyped ? typed : CacheJson.EXACT;
         String json = isTyped ? unmarked(row, TYPED) : row.startsWith(EXACT) ? unmarked(row, EXACT) : row;
-        Object result = parseWithoutLoss(mapper.readerFor(type), json);
+        Object result = parseWithoutLoss(mapper, type, json);
         String today = mapper.writerFor(type).writeValueAsString(result);
         String misfit = today.equals(json) ? null : JsonFit.misfit(mapper.readTree(json), mapper.readTree(today));
         if (misfit != null) {
@@ -140,14 +140,21 @@ final class JsonRows {
         return result;
     }
 
-    private static @Nullable Object parseWithoutLoss(ObjectReader reader, String json) throws IOException {
+    private static @Nullable Object parseWithoutLoss(ObjectMapper mapper, JavaType type, String json)
+            throws IOException {
+        ObjectReader reader = mapper.readerFor(type);
         try {
             return parse(
                     reader.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                             .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT),
                     json);
         } catch (MismatchedInputException lossy) {
-            var unused = parse(reader, json); // This throws if the row is of another type altogether.
+            Object result = parse(reader, json); // This throws if the row is of another type altogether.
+            // Jackson also misses a constructor's primitive that is never written, and then nothing is lost.
+            if (mapper.readTree(json)
+                    .equals(mapper.readTree(mapper.writerFor(type).writeValueAsString(result)))) {
+                return result;
+            }
             throw new UnfitRowException("a number or a boolean is missing in the row, or has a fraction there");
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -200,6 +201,20 @@ class JsonRowsTest {
     void a_null_that_was_left_out_stands_neither_for_another_property_nor_for_a_default(String row) {
         assertThatThrownBy(() -> rows.read(row.replace('\'', '"'), type(Customer.class)))
                 .isInstanceOf(UnfitRowException.class);
+    }
+
+    record Login(
+            String user,
+
+            @JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+            int attempts) {}
+
+    @Test
+    void a_constructor_may_take_a_primitive_that_is_never_written() throws Exception {
+        Login login = new Login("ada", 0);
+
+        assertThat(rows.write(login, type(Login.class))).isEqualTo("{\"user\":\"ada\"}");
+        assertThat(rows.read("{\"user\": \"ada\"}", type(Login.class))).isEqualTo(login);
     }
 
     static Stream<Arguments> markedResults() {
