@@ -248,6 +248,42 @@ abstract class TransactionsContract {
     }
 
     @Test
+    void a_result_that_a_transaction_has_read_after_its_own_eviction_does_not_outlast_a_later_change() {
+        committed(() -> {
+            accounts.close(id);
+            accounts.find(id, 1);
+            CompletableFuture.runAsync(() -> accounts.close(id)).join();
+        });
+        assertThat(shared(id)).isNull();
+
+        for (Runnable eviction : List.<Runnable>of(() -> accounts.close(id), accounts::closeAll)) {
+            committed(() -> {
+                eviction.run();
+                accounts.find(id, 1);
+                CompletableFuture.runAsync(() -> accounts.save(id, 2)).join();
+            });
+            assertThat(shared(id)).isNull();
+        }
+    }
+
+    @Test
+    void a_transaction_does_not_keep_a_result_that_an_inner_transaction_has_changed() {
+        committed(() -> {
+            accounts.find(id + "put", 1);
+            accounts.find(id + "evicted", 1);
+            in(PROPAGATION_REQUIRES_NEW, inner -> {
+                accounts.save(id + "put", 2);
+                accounts.close(id + "evicted");
+            });
+
+            assertThat(List.of(accounts.find(id + "put", 2), accounts.find(id + "evicted", 2)))
+                    .containsExactly(2, 2);
+        });
+
+        assertThat(shared(id + "put")).isEqualTo(2);
+    }
+
+    @Test
     void the_change_of_a_method_with_a_transaction_of_its_own_outlasts_its_callers_rollback() {
         rolledBack(PROPAGATION_REQUIRED, () -> accounts.closeAtOnce(id));
 

@@ -2,6 +2,7 @@ package io.throughline.spring.cache;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,13 @@ final class CacheTransaction {
 
     boolean isOpen() {
         return outcome == null;
+    }
+
+    /** Returns the change that decides what this sees of a row, or null. A result that it has read is a miss once it is outdated. */
+    @Nullable
+    Change seen(GridCache cache, Object row) {
+        Change own = pending.of(cache, row);
+        return own != null && cache.isOutdated(own, begun) ? own.as(Change.Kind.EVICT) : own;
     }
 
     /** @param row equal for the same row, or null for the whole cache */
@@ -65,7 +73,8 @@ final class CacheTransaction {
         }
         // This is decided first, because the transaction's own evictions outdate nothing.
         List<Change> changes = pending.all().stream()
-                .filter(change -> !change.cache().isOutdated(change, begun))
+                .flatMap(change ->
+                        change.cache().isOutdated(change, begun) ? change.inDoubt().stream() : Stream.of(change))
                 .toList();
         for (Change change : changes) {
             Optional<Change> due = switch (how) {

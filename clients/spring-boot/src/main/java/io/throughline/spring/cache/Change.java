@@ -19,6 +19,8 @@ record Change(
     enum Kind {
         /** Stores a result for a key that had none. It yields to a result that another has stored since. */
         FILL,
+        /** Stores a result for a key that the same transaction has evicted, and so replaces the row that is still there. */
+        REFILL,
         PUT,
         EVICT,
         CLEAR
@@ -30,6 +32,6 @@ record Change(
 
     /** Returns what is right whether or not the application's own data have changed. */
     Optional<Change> inDoubt() {
-        return kind == Kind.FILL ? Optional.empty() : Optional.of(kind == Kind.PUT ? as(Kind.EVICT) : this);
+        return kind == Kind.FILL ? Optional.empty() : Optional.of(kind == Kind.CLEAR ? this : as(Kind.EVICT));
     }
 }

@@ -219,7 +219,10 @@ final class GridCache implements Cache {
     void apply(Change change) {
         switch (change.kind()) {
             case FILL -> fill(change.key(), change.value(), change.caller());
-            case PUT -> {
+            case PUT, REFILL -> {
+                if (change.caller().replaces()) {
+                    evictions.note(identity(change.key()));
+                }
                 rows.put(change.key(), change.value());
                 meters.puts().increment();
             }
@@ -235,9 +238,11 @@ final class GridCache implements Cache {
         }
     }
 
-    /** Tells whether this change would bring back a result that was evicted after that time of {@link RecentEvictions#now}. */
+    /** Tells whether this change would bring back a result that was evicted or replaced after that time of {@link RecentEvictions#now}. */
     boolean isOutdated(Change change, long since) {
-        return change.kind() == Kind.FILL && change.key() != null && evictions.includes(identity(change.key()), since);
+        return (change.kind() == Kind.FILL || change.kind() == Kind.REFILL)
+                && change.key() != null
+                && evictions.includes(identity(change.key()), since);
     }
 
     /** The interceptor's call has long returned, so this passes a failure to the application's handler itself. */
@@ -249,7 +254,7 @@ final class GridCache implements Cache {
             } catch (RuntimeException failure) {
                 CacheErrorHandler handler = context.errors().get();
                 switch (change.kind()) {
-                    case FILL, PUT -> handler.handleCachePutError(failure, this, change.key(), change.value());
+                    case FILL, REFILL, PUT -> handler.handleCachePutError(failure, this, change.key(), change.value());
                     case EVICT -> handler.handleCacheEvictError(failure, this, change.key());
                     case CLEAR -> handler.handleCacheClearError(failure, this);
                 }
@@ -294,9 +299,7 @@ final class GridCache implements Cache {
 
     private @Nullable Change pending(Object row, Invocation call) {
         CacheTransaction transaction = call.transaction();
-        return transaction != null && transaction.isOpen()
-                ? transaction.pending().of(this, identity(row))
-                : null;
+        return transaction != null && transaction.isOpen() ? transaction.seen(this, identity(row)) : null;
     }
 
     private @Nullable ValueWrapper seen(Change own, Invocation call) {

@@ -33,8 +33,9 @@ final class PendingChanges {
             outcome.keySet().removeIf(place -> place.cache().equals(change.cache()));
         }
         // A result that follows the transaction's own eviction must replace the row that is still there.
-        boolean replaces = change.kind() == Change.Kind.FILL && outcome.containsKey(step.place());
-        outcome.put(step.place(), replaces ? change.as(Change.Kind.PUT) : change);
+        Change before = outcome.get(step.place());
+        boolean replaces = change.kind() == Change.Kind.FILL && before != null && before.kind() != Change.Kind.FILL;
+        outcome.put(step.place(), replaces ? change.as(Change.Kind.REFILL) : change);
     }
 
     /** Returns the change that decides what the transaction sees of a row, or null if it sees the row itself. */

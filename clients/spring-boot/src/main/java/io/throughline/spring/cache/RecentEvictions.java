@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers when this application has last evicted each key of one cache. A transaction stores a result only at its commit, and must not
- * bring back one that was evicted meanwhile. Keys share slots, so a result is sometimes dropped needlessly. Thread-safe.
+ * Remembers when this application has last evicted or replaced each result of one cache. A transaction stores a result only at its
+ * commit, and must not bring back an older one. Keys share slots, so a result is sometimes dropped needlessly. Thread-safe.
  */
 final class RecentEvictions {
 
