@@ -27,6 +27,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.transaction.SavepointManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -88,7 +89,7 @@ abstract class TransactionsContract {
     static class Application {}
 
     private static final class Manager extends AbstractPlatformTransactionManager implements SavepointManager {
-        private boolean losesCommit;
+        private @Nullable RuntimeException lostCommit;
 
         Manager() {
             setNestedTransactionAllowed(true);
@@ -109,9 +110,10 @@ abstract class TransactionsContract {
 
         @Override
         protected void doCommit(DefaultTransactionStatus status) {
-            if (losesCommit) {
-                losesCommit = false;
-                throw new TransactionSystemException("The connection was lost.");
+            RuntimeException failure = lostCommit;
+            if (failure != null) {
+                lostCommit = null;
+                throw failure;
             }
         }
 
@@ -313,10 +315,21 @@ abstract class TransactionsContract {
 
     @Test
     void a_commit_with_an_unknown_outcome_evicts_what_it_would_have_changed() {
-        manager.losesCommit = true;
+        manager.lostCommit = new TransactionSystemException("The connection was lost.");
 
         assertThatThrownBy(() -> committed(() -> accounts.save(id, 200)))
                 .isInstanceOf(TransactionSystemException.class);
+
+        assertThat(shared(id)).isNull();
+    }
+
+    /** JPA's transaction manager throws such an exception even if the database has committed, and Spring then reports a rollback. */
+    @Test
+    void a_failed_commit_that_spring_takes_for_a_rollback_evicts_too() {
+        manager.lostCommit = new DataAccessResourceFailureException("The connection was lost.");
+
+        assertThatThrownBy(() -> committed(() -> accounts.save(id, 200)))
+                .isInstanceOf(DataAccessResourceFailureException.class);
 
         assertThat(shared(id)).isNull();
     }

@@ -23,6 +23,7 @@ final class CacheTransaction {
     private final long begun = RecentEvictions.now();
     private final PendingChanges pending = new PendingChanges();
     private volatile @Nullable Outcome outcome;
+    private volatile boolean isCommitting;
 
     PendingChanges pending() {
         return pending;
@@ -63,8 +64,14 @@ final class CacheTransaction {
         }
     }
 
+    /** From now on, a rollback is in doubt. With JPA, Spring reports one even if only the answer to the commit was lost. */
+    void beginCommit() {
+        isCommitting = true;
+    }
+
     /** Only the first call counts. It throws nothing, because the caller would take that for a failed commit. */
-    void end(Outcome how) {
+    void end(Outcome reported) {
+        Outcome how = reported == Outcome.ROLLED_BACK && isCommitting ? Outcome.UNKNOWN : reported;
         synchronized (this) {
             if (outcome != null) {
                 return;

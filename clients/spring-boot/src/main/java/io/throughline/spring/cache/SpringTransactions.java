@@ -113,6 +113,7 @@ final class SpringTransactions {
             switch (method.getName()) {
                 case "savepoint" -> transaction.pending().savepoint(arguments[0]);
                 case "savepointRollback" -> transaction.pending().rollBackTo(arguments[0]);
+                case "beforeCommit" -> transaction.beginCommit();
                 case "afterCommit" -> transaction.end(CacheTransaction.Outcome.COMMITTED);
                 // A cache that is first used in another callback's afterCommit gets only this call.
                 case "afterCompletion" -> transaction.end(STATUS.get((Integer) arguments[0]));
