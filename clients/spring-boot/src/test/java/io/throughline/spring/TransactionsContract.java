@@ -379,6 +379,13 @@ abstract class TransactionsContract {
     }
 
     @Test
+    void a_put_that_is_refused_after_the_commit_evicts_the_older_result() {
+        committed(() -> cache.put(id, "x".repeat(2_000_000)));
+
+        assertThat(shared(id)).isNull();
+    }
+
+    @Test
     void a_setting_lets_changes_take_effect_at_once() {
         try (ConfigurableApplicationContext eager = grid.run(
                 Application.class,

@@ -252,6 +252,7 @@ final class GridCache implements Cache {
             try {
                 apply(change);
             } catch (RuntimeException failure) {
+                evictInstead(change);
                 CacheErrorHandler handler = context.errors().get();
                 switch (change.kind()) {
                     case FILL, REFILL, PUT -> handler.handleCachePutError(failure, this, change.key(), change.value());
@@ -266,6 +267,17 @@ final class GridCache implements Cache {
                     name,
                     change.key() == null ? "all keys" : "the key '" + change.key() + "'",
                     unhandled);
+        }
+    }
+
+    /** The grid may refuse a result, for example for its size, and the one that it should replace would then be served for ever. */
+    private void evictInstead(Change change) {
+        if (change.kind() == Kind.PUT || change.kind() == Kind.REFILL) {
+            try {
+                apply(change.as(Kind.EVICT));
+            } catch (RuntimeException too) {
+                LOG.debug("cache '{}': the eviction after a failed put has failed too", name, too);
+            }
         }
     }
 
