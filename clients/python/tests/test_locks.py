@@ -301,6 +301,13 @@ def test_close_frees_locks_and_ends_waits_and_threads(ours: LocksAndCounters, th
         ours.get_lock(key)
 
 
+def test_an_exit_after_close_passes_through_a_locked_block(ours: LocksAndCounters, key: str):
+    """A handler of SIGTERM closes the locks and exits, wherever the main thread is."""
+    with pytest.raises(SystemExit), ours.get_lock(key):
+        ours.close()
+        raise SystemExit
+
+
 def test_a_forked_process_cannot_use_or_free_its_parents_lock(ours: LocksAndCounters, key: str):
     lock = ours.get_lock(key)
     with lock:

@@ -175,7 +175,8 @@ class FencedLock:
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> None:
         # If the block has reported the loss of the lock, an IllegalMonitorStateError must not hide that.
-        if error is None or self._owner() in self._holds:
+        # Nor must a refusal hide the SystemExit of a signal handler that has closed the locks.
+        if error is None or (self._owner() in self._holds and self._caller.is_open()):
             self.unlock()
 
     def _owner(self) -> tuple[str, threading.Thread]:
