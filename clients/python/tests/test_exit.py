@@ -36,6 +36,32 @@ for number in range(1000):
     assert run_python("-c", program) == [str(number) for number in range(1000)]
 
 
+def test_a_finalizer_of_a_global_does_not_hang_the_exit(grid: GridUnderTest, key: str):
+    program = """
+import sys, throughline
+
+class Store:
+    def __init__(self, settings, member, key):
+        self.key, self.grid = key, throughline.connect(settings, [member])
+        self.locks = throughline.LocksAndCounters(self.grid.hazelcast)
+        self.counter = self.locks.get_atomic_long(key)
+        self.locks.get_lock(key).lock()
+
+    def __del__(self):
+        for call in (lambda: self.grid.map("kv").put(self.key, "a"), self.counter.get):
+            try:
+                call()
+            except throughline.RefusedError as refused:
+                print(refused.code)
+        self.locks.close()
+        self.grid.close()
+        print("closed")
+
+store = Store(*sys.argv[1:])
+"""
+    assert run_python("-c", program, grid.settings_file, grid.members[0], key) == ["CLIENT_CLOSED", "CLIENT_CLOSED", "closed"]
+
+
 def run_python(*arguments: object) -> list[str]:
     answer = subprocess.run(
         [sys.executable, *(str(argument) for argument in arguments)],

@@ -1,6 +1,7 @@
 """What the maps of one client share, and where each operation goes."""
 
 import os
+import sys
 import time
 from dataclasses import dataclass
 from typing import Callable, List, Mapping, Optional
@@ -111,6 +112,8 @@ class Fallbacks:
         """Takes what makes the error of a code, what happened and the way out."""
         if self._closed:
             raise refusal("CLIENT_CLOSED", "this client has been closed", "Open another.")
+        if sys.is_finalizing():
+            raise refusal("CLIENT_CLOSED", "Python is exiting, and has stopped this client's threads", "Use atexit instead of __del__.")
 
     @property
     def is_forked(self) -> bool:

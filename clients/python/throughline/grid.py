@@ -1,5 +1,6 @@
 """A grid as an application uses it that must not wait for a slow member."""
 
+import sys
 import threading
 from contextlib import suppress
 from os import PathLike
@@ -227,7 +228,8 @@ class ResilientGrid:
 
     def close(self) -> None:
         """Ends what is under way at the shards, then closes every connection. In a forked process it does nothing."""
-        if not self._fallbacks.is_forked:
+        # A __del__ can call this while Python is being finalized, when the threads that it would wait for run no more.
+        if not self._fallbacks.is_forked and not sys.is_finalizing():
             self._fallbacks.admission.begin_all()
             main_thread.blocking(self._close)
 

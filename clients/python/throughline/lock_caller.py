@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 import os
 import re
+import sys
 import threading
 import time
 from collections import deque
@@ -76,7 +77,8 @@ class Caller:
             )
 
     def is_open(self) -> bool:
-        return not self._closed and self._client.lifecycle_service.is_running()
+        """The client's threads run no more once Python is being finalized."""
+        return not self._closed and self._client.lifecycle_service.is_running() and not sys.is_finalizing()
 
     def require_usable(self) -> None:
         """Call this before taking any mutex, because a forked process may have inherited it locked."""
@@ -161,7 +163,8 @@ class Caller:
         return self.retry(key, lambda map: map.contains_key(key), is_abandoned)
 
     def close(self) -> None:
-        if os.getpid() == self._process:  # Otherwise the session is the parent's.
+        # In a forked process, the session is the parent's.
+        if os.getpid() == self._process and not sys.is_finalizing():
             main_thread.blocking(self._close)
 
     def _close(self) -> None:
