@@ -165,7 +165,9 @@ class JsonRowsTest {
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     static final class Profile {
+        @SuppressWarnings("NullableOptional") // Applications have such fields.
         public @Nullable Optional<String> nickname;
+
         public Optional<String> title = Optional.empty();
         public @Nullable List<String> tags;
 
