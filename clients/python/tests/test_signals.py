@@ -4,9 +4,10 @@ import asyncio
 import importlib
 import random
 import signal
+import sqlite3
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -85,6 +86,56 @@ def test_a_map_works_after_each_interrupted_call(patient_grid: throughline.Resil
         assert kv.get(key).value == str(number)
 
     interrupt_often(lambda: call(kv, key), check)
+
+
+class Query:
+    """As a lazy query does, it reads from its thread's connection when it is pickled."""
+
+    def __init__(self, meanwhile: Callable[[], object] = lambda: None):
+        self.connection, self.meanwhile = sqlite3.connect(":memory:"), meanwhile
+
+    def __reduce__(self):
+        with closing(self.connection):
+            self.meanwhile()
+            return str, self.connection.execute("SELECT 'row'").fetchone()
+
+
+@pytest.mark.parametrize(
+    "write",
+    [
+        lambda grid, key: grid.map("objects").put(key, Query()),
+        lambda grid, key: grid.map("objects").put_if_absent(key, Query()),
+        lambda grid, key: grid.map("objects").put_each({key: Query(), key + "bad": lambda: None}),
+        lambda grid, key: asyncio.run(grid.async_map("objects").put(key, Query())),
+    ],
+    ids=["put", "decision", "many", "asyncio"],
+)
+def test_a_value_is_serialized_on_the_callers_thread(patient_grid: throughline.ResilientGrid, key: str, write):
+    write(patient_grid, key)
+    assert patient_grid.map("objects").get(key).value == "row"
+
+
+def test_a_signal_in_a_serializer_reaches_the_caller_and_a_failure_is_a_refusal(patient_grid: throughline.ResilientGrid, key: str):
+    objects = patient_grid.map("objects")
+    try:
+        with time_limit(PATIENCE):
+            objects.put(key, Query(lambda: signal.raise_signal(signal.SIGALRM)))
+    except TimeLimit:
+        with pytest.raises(throughline.RefusedError, match="VALUE_TYPE.*ZeroDivisionError"):
+            objects.put(key, Query(lambda: 1 / 0))
+    else:
+        pytest.fail("The call has swallowed the exception.")
+    assert not objects.get(key)
+
+
+def test_a_map_of_objects_works_after_each_interrupted_call(patient_grid: throughline.ResilientGrid, key: str):
+    objects = patient_grid.map("objects")
+
+    def check(number: int) -> None:
+        objects.put(key, {"number": number})
+        assert objects.get(key).value == {"number": number}
+
+    interrupt_often(lambda: objects.put(key, SimpleNamespace(numbers=list(range(50)))), check)
 
 
 def test_a_later_event_loop_works_after_an_interrupted_task(patient_grid: throughline.ResilientGrid, key: str):

@@ -87,7 +87,8 @@ class AsyncResilientMap(Generic[V]):
         waits = admission.must_wait(progress)
         arguments = key_and_values
         if (waits or main_thread.is_current()) and not _IMMUTABLE.issuperset(map(type, key_and_values)):
-            arguments = main_thread.computed(lambda: tuple(self._operations.snapshots(*key_and_values)))
+            key, *values = key_and_values
+            arguments = main_thread.computed(partial(self._operations.snapshots, key, *map(self._operations.for_stand_in, values)))
         waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         begun: Optional[float] = None
 

@@ -8,6 +8,7 @@ from typing import Any
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 from hazelcast.serialization.data import Data
 
+from throughline import main_thread
 from throughline.documents import as_document
 from throughline.rows import Column, InvalidRow, Key, KeyType, ValueType
 from throughline.serialization import Serialization
@@ -34,6 +35,9 @@ class Conversions:
     def document(self, value: object) -> object:
         """Turns a dict or a list of a JSON map into a Document, and returns any other value as it is."""
         return as_document(value) if self._json_values else value
+
+    def for_stand_in(self, value: object) -> Any:
+        return self._serialization.value_now(value) if self._any_values and main_thread.is_current() else value
 
     def snapshots(self, key: object, *values: object) -> list[Any]:
         return [self._snapshot(key, self._any_keys), *(self._snapshot(value, self._any_values) for value in values)]

@@ -5,7 +5,7 @@ the main thread only hands its work to a *stand-in*, and waits for the outcome. 
 C. An exception ends only the wait, and the work goes on.
 
 The stand-in does the work in the order in which it was handed over, so it must not block. Python runs signal handlers on no other
-thread, so all others do their work themselves.
+thread, so all others do their work themselves. The main thread serializes its own values, which takes no lock of ours (serialization.py).
 """
 
 from __future__ import annotations
@@ -80,6 +80,26 @@ def is_importing() -> bool:
     while frame and frame.f_code.co_filename != "<frozen importlib._bootstrap>":
         frame = frame.f_back
     return frame is not None
+
+
+def interruption_in(error: BaseException | None, earlier: BaseException | None) -> BaseException | None:
+    """Finds a signal handler's exception that other code has wrapped. The chain ends with `earlier`, which the caller was handling."""
+    while error is not None and error is not earlier:
+        if not isinstance(error, Exception) or _has_passed_a_handler(error):
+            return error
+        error = error.__context__
+    return None
+
+
+def _has_passed_a_handler(error: Exception) -> bool:
+    """Python calls a signal handler with the frame that it interrupts."""
+    step = error.__traceback__
+    while step and step.tb_next:
+        for local in step.tb_next.tb_frame.f_locals.values():
+            if any(each is step.tb_frame for each in (local if type(local) is tuple else [local])):
+                return True
+        step = step.tb_next
+    return False
 
 
 def caller() -> threading.Thread:

@@ -62,6 +62,7 @@ class MapOperations(Generic[V]):
         self.fallbacks = fallbacks
         self.serialization = serialization
         self._conversions = Conversions(settings, serialization)
+        self.for_stand_in = self._conversions.for_stand_in
         self._stored = StoredValues(self._conversions, serialization, lambda: fallbacks.shards.values())
         near = NearCopies.of(proxy, fallbacks.settings.overlay)
         self._cache = Cache(proxy, self._conversions, near)
@@ -130,9 +131,9 @@ class MapOperations(Generic[V]):
     def get_each(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Outcome[Reading[V]]]]":
         return self._calls.reading(_on_thread(aside, partial(self._get_each, keys)))
 
-    def snapshots(self, key: object, *values: V) -> List[Any]:
+    def snapshots(self, key: object, *values: V) -> Tuple[Any, ...]:
         """Returns the arguments of a call that begins later, in a form that the application cannot change meanwhile."""
-        return self._conversions.snapshots(key, *values)
+        return tuple(self._conversions.snapshots(key, *values))
 
     def _write_one(self, send: "Send[R]", kind: Kind, key: object, values: List[V], ttl: Ttl = None) -> "Future[R]":
         return self._calls.writing([key], None if kind.conditional else kind, partial(self._write_in_place, send, kind, key, values, ttl))

@@ -8,7 +8,7 @@ from throughline import main_thread
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.rows import K
-from throughline.settings import KeyFormat, ValueFormat
+from throughline.settings import KeyFormat
 from throughline.time_to_live import Ttl
 
 V = TypeVar("V")
@@ -29,7 +29,8 @@ class ResilientMap(Generic[V]):
 
     def __init__(self, operations: MapOperations[V]):
         self._operations = operations
-        self._may_pickle = operations.settings.key_format is KeyFormat.ANY or operations.settings.value_format is ValueFormat.ANY
+        self._pickles_keys = operations.settings.key_format is KeyFormat.ANY
+        self._sent = operations.for_stand_in
 
     @property
     def name(self) -> str:
@@ -41,7 +42,7 @@ class ResilientMap(Generic[V]):
         The entry expires after ``ttl``, which is a positive number of seconds or a ``timedelta``, and needs a map with
         ``entry-ttl: row``. Without it, the entry is permanent, unless a plain map has a time to live of its own.
         """
-        return self._call(self._operations.put, key, value, ttl)
+        return self._call(self._operations.put, key, self._sent(value), ttl)
 
     def get(self, key: object) -> Reading[V]:
         """What was written last, by this client at least; by others at most one time to live ago."""
@@ -53,25 +54,25 @@ class ResilientMap(Generic[V]):
 
     def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
         """The shard decides, not what the cache holds. It takes ``ttl`` as put does."""
-        return self._call(self._operations.put_if_absent, key, value, ttl)
+        return self._call(self._operations.put_if_absent, key, self._sent(value), ttl)
 
     def replace(self, key: object, expected: V, value: V) -> Decision[V]:
         """The shard decides, not the cache. It compares rows of your own table, a dict and a list by their fields, and other values byte for byte."""
-        return self._call(self._operations.replace, key, expected, value)
+        return self._call(self._operations.replace, key, self._sent(expected), self._sent(value))
 
     def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """Each entry on its own way, side by side; no transaction.
 
         Ends when all have ended. It is refused only if nothing was stored. Otherwise its error lists the keys.
         """
-        return self._call(self._operations.put_all, dict(entries))
+        return self._call(self._operations.put_all, self._all_sent(entries))
 
     def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """As put_all, but straight to the shards, which is much faster. **Listeners get no event of these puts.**
 
         On a map with interceptors, the entries go through the members.
         """
-        return self._call(self._operations.put_all_direct, dict(entries))
+        return self._call(self._operations.put_all_direct, self._all_sent(entries))
 
     def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         """A reading for each key, of None where it is absent."""
@@ -89,18 +90,21 @@ class ResilientMap(Generic[V]):
 
         Raises for none: what can't be a row is refused, and the others are written.
         """
-        return self._call(self._operations.put_each, dict(entries))
+        return self._call(self._operations.put_each, self._all_sent(entries))
 
     def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
         """As get_all, and tells for each key what became of it."""
         return self._call(self._operations.get_each, list(keys))
+
+    def _all_sent(self, entries: Mapping[K, V]) -> Dict[K, object]:
+        return {key: self._sent(value) for key, value in dict(entries).items()}
 
     def _call(self, operation: "Callable[..., Future[R]]", *arguments: object) -> R:
         fallbacks = self._operations.fallbacks
         fallbacks.refuse_if_forked()
         # A blocking call must not overtake the asynchronous calls that its thread has made before.
         fallbacks.admission.begin_all()
-        if self._may_pickle and main_thread.is_current() and main_thread.is_importing():
+        if self._pickles_keys and main_thread.is_current() and main_thread.is_importing():
             main_thread.catch_up()
             return operation(*arguments).result()
         return main_thread.result_of(partial(operation, *arguments))

@@ -5,6 +5,7 @@ Hazelcast's API does not offer its serialization, so this module uses the contex
 
 from __future__ import annotations
 
+import sys
 import threading
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future
@@ -20,6 +21,7 @@ from hazelcast.serialization.compact import (
 )
 from hazelcast.serialization.data import Data
 
+from throughline import main_thread
 from throughline.rows import InvalidRow
 from throughline.workers import on_new_thread
 
@@ -43,7 +45,23 @@ class Serialization:
         """Raises the same errors as `key`."""
         return self._serialize(value, "VALUE_TYPE", "value")
 
+    def value_now(self, value: object) -> object:
+        """Returns what stands for the value on another thread: its bytes, its fault, or the value itself if its schema is still unknown.
+
+        A value may belong to the caller's thread, as a lazy query belongs to its transaction. So the main thread does this step itself.
+        """
+        earlier = sys.exc_info()[1]
+        try:
+            return self.value(value)
+        except (InvalidRow, SchemaNotReplicatedError) as fault:
+            interruption = main_thread.interruption_in(fault, earlier)
+            if interruption is None:
+                return fault if isinstance(fault, InvalidRow) else value
+        raise interruption
+
     def _serialize(self, thing: object, code: str, role: str) -> Data:
+        if isinstance(thing, InvalidRow):
+            raise thing
         if thing is None:
             raise InvalidRow(code, f"the {role} is None")
         try:
