@@ -27,7 +27,17 @@ import org.objectweb.asm.Type;
 
 /**
  * Prints what differs between two jars of Hazelcast in the internal classes that Throughline uses. The script {@code
- * mapstore/compare-hazelcast} runs it, and docs/internals/upgrading-hazelcast.md explains the output.
+ * mapstore/compare-hazelcast} runs it.
+ *
+ * <p>It compares the listed classes with their nested classes and private members. It also compares <i>related</i> classes, whose
+ * fields a hook may reach: the superclasses, and the implementations of each listed interface that has at most two. Its lines mean:
+ *
+ * <ul>
+ *   <li>{@code added}, {@code removed}: A class, field or method exists in one version only. A renamed one appears as both.
+ *   <li>{@code declared}: Its modifiers, its supertypes or its constant value have changed.
+ *   <li>{@code type}: A field's type is now in another package.
+ *   <li>{@code body}: A method's instructions have changed.
+ * </ul>
  *
  * <p>The arguments are the list of those classes, the old jar and the new jar.
  */

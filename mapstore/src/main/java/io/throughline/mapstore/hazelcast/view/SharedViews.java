@@ -35,7 +35,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedViews {
 
-    /** Clients do not document that behaviour, so only the releases that are known to have it are passed on. */
+    /**
+     * Clients do not document that behaviour, so only the releases that are known to have it are passed on. Before you add a release,
+     * check these facts in its listener.py and invocation.py:
+     *
+     * <ul>
+     *   <li>If the request for the cluster view fails, the client asks the member that its load balancer chooses, and logs no warning.
+     *   <li>The client still handles the events of the failed request.
+     *   <li>The request may stay unanswered for ever. Neither the client's start nor its shutdown waits for it.
+     *   <li>The client compares the versions of two partition tables only if they came over the same connection. Each member counts for
+     *       itself.
+     * </ul>
+     */
     private static final Pattern KNOWN_RELEASES = Pattern.compile("5\\.[5-7](\\..*)?");
 
     private static final long TICK_MILLIS = 100;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For a map with a store, Hazelcast 5.7.0 splits each operation into steps and runs the operations of one partition from a queue.
  * Its steps assume that nothing happens between them, and that memory holds the whole map. Neither is true here: entries expire and
- * locks are taken while a step waits for its shard, and owner and backups hold different keys. docs/internals/upgrading-hazelcast.md goes through
+ * locks are taken while a step waits for its shard, and owner and backups hold different keys. The package's comment goes through
  * every operation. Gets need no correction, and run Hazelcast's steps as they are.
  *
  * <p>Everything here runs on the partition thread.
