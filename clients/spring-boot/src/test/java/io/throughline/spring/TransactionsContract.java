@@ -32,8 +32,10 @@ import org.springframework.transaction.SavepointManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -87,6 +89,34 @@ abstract class TransactionsContract {
     @EnableCaching(proxyTargetClass = true)
     @Import(Accounts.class)
     static class Application {}
+
+    /** Each method has a transaction of its own, and gives it up if the balance is negative. */
+    @Transactional(propagation = Propagation.NESTED)
+    static class Checked {
+        @CachePut(cacheNames = CACHE, key = "#id")
+        public int save(String id, int balance) {
+            return checked(balance);
+        }
+
+        @Cacheable(cacheNames = CACHE, key = "#id", sync = true)
+        public int findOnce(String id, int balance) {
+            return checked(balance);
+        }
+
+        private static int checked(int balance) {
+            if (balance < 0) {
+                TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+            }
+            return balance;
+        }
+    }
+
+    /** The cache's interceptor is the outer one, as with Boot's own configuration of transactions. */
+    @EnableAutoConfiguration
+    @EnableCaching(proxyTargetClass = true, order = 0)
+    @EnableTransactionManagement(proxyTargetClass = true)
+    @Import({Checked.class, Manager.class})
+    static class CheckingApplication {}
 
     private static final class Manager extends AbstractPlatformTransactionManager implements SavepointManager {
         private @Nullable RuntimeException lostCommit;
@@ -383,6 +413,24 @@ abstract class TransactionsContract {
         committed(() -> cache.put(id, "x".repeat(2_000_000)));
 
         assertThat(shared(id)).isNull();
+    }
+
+    @Test
+    void a_method_that_rolls_its_own_transaction_back_returns_its_result_and_caches_nothing() {
+        try (ConfigurableApplicationContext checking =
+                grid.run(CheckingApplication.class, "--throughline.cache.maps=" + CACHE)) {
+            Checked checked = checking.getBean(Checked.class);
+
+            assertThat(List.of(checked.save(id, -1), checked.findOnce(id + "read", -2)))
+                    .containsExactly(-1, -2);
+            committed(() -> checked.save(id, -3));
+            assertThat(shared(id)).isEqualTo(100);
+            assertThat(shared(id + "read")).isNull();
+
+            checked.save(id, 200);
+            checked.findOnce(id + "read", 300);
+            assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(200, 300);
+        }
     }
 
     @Test
