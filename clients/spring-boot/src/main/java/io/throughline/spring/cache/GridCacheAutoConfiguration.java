@@ -131,7 +131,7 @@ public class GridCacheAutoConfiguration {
     /** Keeps the methods' types when the application has its own {@code CachingConfigurer}, resolver or cache manager. */
     @Bean
     static TypedCacheInterceptor.Installer throughlineCacheInterceptorInstaller(BeanFactory beans) {
-        return new TypedCacheInterceptor.Installer(beans, new OwnRollbacks());
+        return new TypedCacheInterceptor.Installer(beans);
     }
 
     /** Does the same for what the installer cannot replace: AspectJ's aspect, and an application's subclass of the interceptor. */

@@ -18,10 +18,10 @@ final class OwnRollbacks implements InvocationHandler {
     private static final String PACKAGE = "org.springframework.transaction.";
 
     /** The name of the transaction that this thread has rolled back last. Spring names a transaction after its method. */
-    private final ThreadLocal<@Nullable Object> last = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Object> LAST = new ThreadLocal<>();
 
     /** Does nothing unless the bean is a transaction manager. A proxy's target comes here by itself, and may not exist yet. */
-    void listenTo(Object bean) {
+    static void listenTo(Object bean) {
         if (AopUtils.isAopProxy(bean)) {
             return;
         }
@@ -32,16 +32,16 @@ final class OwnRollbacks implements InvocationHandler {
                 ReflectionUtils.invokeMethod(
                         ClassUtils.getMethod(type, "addListener", listener),
                         bean,
-                        Proxy.newProxyInstance(listener.getClassLoader(), new Class<?>[] {listener}, this));
+                        Proxy.newProxyInstance(
+                                listener.getClassLoader(), new Class<?>[] {listener}, new OwnRollbacks()));
             }
         }
     }
 
     /** Returns the name of this thread's last rolled-back transaction, or null, and forgets it. */
-    @Nullable
-    Object take() {
-        Object name = last.get();
-        last.remove();
+    static @Nullable Object take() {
+        Object name = LAST.get();
+        LAST.remove();
         return name;
     }
 
@@ -50,7 +50,7 @@ final class OwnRollbacks implements InvocationHandler {
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
         if (method.getName().equals("afterRollback")) {
             Method name = ClassUtils.getMethod(method.getParameterTypes()[0], "getTransactionName");
-            last.set(ReflectionUtils.invokeMethod(name, arguments[0]));
+            LAST.set(ReflectionUtils.invokeMethod(name, arguments[0]));
         }
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];

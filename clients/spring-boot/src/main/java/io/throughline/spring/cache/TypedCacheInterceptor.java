@@ -57,9 +57,9 @@ final class TypedCacheInterceptor extends CacheInterceptor {
     }
 
     private @Nullable Object throwIfRolledBack(CacheOperationInvoker invoker, Object target, Method method) {
-        var unused = installer.rollbacks().take();
+        var unused = OwnRollbacks.take();
         Object result = invoker.invoke();
-        Object transaction = installer.rollbacks().take();
+        Object transaction = OwnRollbacks.take();
         if (transaction != null
                 && transaction.equals(ClassUtils.getQualifiedMethodName(method, ClassUtils.getUserClass(target)))
                 && !isAsynchronous(method)
@@ -90,11 +90,11 @@ final class TypedCacheInterceptor extends CacheInterceptor {
     }
 
     /** Replaces the interceptor of {@code @EnableCaching}. It has priority, so that it exists before any proxy asks for that bean. */
-    record Installer(BeanFactory beans, OwnRollbacks rollbacks) implements BeanPostProcessor, PriorityOrdered {
+    record Installer(BeanFactory beans) implements BeanPostProcessor, PriorityOrdered {
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
-            rollbacks.listenTo(bean);
+            OwnRollbacks.listenTo(bean);
             if (bean.getClass() != CacheInterceptor.class) {
                 return bean;
             }
