@@ -67,6 +67,7 @@ class ServingMemberTest {
     private final SeparateGrid grid;
     private HazelcastInstance client;
     private IMap<String, String> kv;
+    private int earlierLogLength;
 
     ServingMemberTest(SharedGrid beside) {
         grid = SeparateGrid.create(beside, "serving", folder, yaml -> yaml);
@@ -159,7 +160,7 @@ class ServingMemberTest {
     }
 
     @BeforeEach
-    void restore() {
+    void restore() throws IOException {
         network.limitTo(0);
         network.heal();
         outputs.forEach(OutputPipe::release);
@@ -171,6 +172,12 @@ class ServingMemberTest {
         members.forEach(member -> member.awaitReady(PATIENCE));
         await().until(() -> client.getCluster().getMembers().size() == MEMBERS);
         removed.clear();
+        earlierLogLength = Files.readString(members.get(1).log()).length();
+    }
+
+    /** Returns what the second member has logged during this test. Its file also has the lines of its earlier processes. */
+    private String newLog() throws IOException {
+        return Files.readString(members.get(1).log()).substring(earlierLogLength);
     }
 
     @AfterAll
@@ -291,23 +298,40 @@ class ServingMemberTest {
         await().until(() -> SplittableGrid.sizeSeenBy(members.get(1)) == 2);
 
         members.get(1).terminate();
-        await().until(() -> Files.readString(members.get(1).log()).contains("waits with leaving"));
+        await().until(() -> newLog().contains("waits with leaving"));
         await().ignoreExceptions().until(() -> kv.put("while it waits", "served") != null);
         await().during(Duration.ofSeconds(2)).until(() -> members.get(1).isAlive());
         members.set(2, started(3));
 
         assertThat(resultOf(members.get(1).exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
-        assertThat(members.get(1).log()).content().doesNotContain("although the rest will have no majority");
+        assertThat(newLog()).doesNotContain("although the rest will have no majority");
     }
 
     /** The handover ends without the lost member, and makes the leaving one a lite member, which has no vote. */
     @Test
     void a_member_votes_again_if_another_is_lost_during_its_handover() throws Exception {
+        // The handover waits for this, and could otherwise end within 100 ms.
+        var unused = kv.submitToKey(keyOf(1), new Slow(4));
         members.get(1).terminate();
         await().pollInterval(Duration.ofMillis(5)).until(() -> statusOf(members.get(1), "/health/ready") == 503);
+
+        assertVotesAgainAfterLoss();
+    }
+
+    /** The loss must fall into the second for which the leaving member still forwards requests. */
+    @Test
+    @Tag("soak")
+    void the_leaving_member_votes_again_if_another_is_lost_just_after_the_handover() throws Exception {
+        members.get(1).terminate();
+        await().pollInterval(Duration.ofMillis(5)).until(() -> newLog().contains(" this lite"));
+
+        assertVotesAgainAfterLoss();
+    }
+
+    private void assertVotesAgainAfterLoss() throws Exception {
         members.get(2).kill();
 
-        await().until(() -> Files.readString(members.get(1).log()).contains("waits with leaving"));
+        await().until(() -> newLog().contains("waits with leaving"));
         await().ignoreExceptions().until(() -> kv.put("while it votes", "served") != null);
         members.set(2, started(3));
 

@@ -73,22 +73,34 @@ final class Departure {
         if (lease.hang().isPresent() || !hazelcast.getLifecycleService().isRunning()) {
             return false; // The handover has ended only because this member was found to hang, or was fenced.
         }
-        // Hazelcast cannot call a handover off, and may have removed another member meanwhile.
-        if (isNeeded() && !patience.hasPassed() && (!isLite || voteAgain())) {
-            isLite = false;
+        // Hazelcast cannot call a handover off. A member that is lost meanwhile may be missed only after the handover
+        // has ended.
+        Deadline clientsKnow = Deadline.after(isLite ? UNTIL_CLIENTS_KNOW : Duration.ZERO);
+        boolean staysLite = isLite;
+        if (becomesNeeded(clientsKnow) && !patience.hasPassed() && (!isLite || voteAgain())) {
+            staysLite = false;
             awaitMajority(patience);
             start = System.nanoTime();
         }
         if (isLite) {
-            pause(UNTIL_CLIENTS_KNOW);
+            pause(clientsKnow.left());
             awaitAnswers();
             pause(UNTIL_SENT);
-            hazelcast.shutdown();
-            return true;
+            start = System.nanoTime();
         }
         hazelcast.shutdown();
         // Hazelcast doesn't say whether it handed all over: it gives up, in silence, when its time is over.
-        return Duration.ofNanos(System.nanoTime() - start).compareTo(within) < 0;
+        return staysLite || Duration.ofNanos(System.nanoTime() - start).compareTo(within) < 0;
+    }
+
+    private boolean becomesNeeded(Deadline until) {
+        while (!isNeeded()) {
+            if (until.hasPassed()) {
+                return false;
+            }
+            pause(LOOK);
+        }
+        return true;
     }
 
     private boolean isNeeded() {

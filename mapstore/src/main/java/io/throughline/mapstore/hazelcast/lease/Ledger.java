@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * One member's part in the lease, without threads, clocks or sockets (docs/internals/write-path.md).
@@ -171,10 +172,14 @@ final class Ledger {
     /**
      * Tells whether the others lack a majority without this member only because some are silent, hung or lost. If they have left on
      * purpose, the whole grid is being stopped, and nobody needs this member. Nor does a side that has no majority even with it.
+     *
+     * @param members is the present list, which may have lost a member since the last tick
      */
-    boolean isNeededForMajority() {
-        int heard = votes(Peer::isHeard) - ownVote;
-        int serving = votes(peer -> peer.isHeard() && peer.is(Standing.SERVING)) - ownVote;
+    boolean isNeededForMajority(List<Listed> members) {
+        Set<UUID> listed = members.stream().map(Listed::id).collect(Collectors.toSet());
+        Predicate<Peer> isThere = peer -> peer.isHeard() && listed.contains(peer.listed.id());
+        int heard = votes(isThere) - ownVote;
+        int serving = votes(isThere.and(peer -> peer.is(Standing.SERVING))) - ownVote;
         int staying = votes(peer -> !peer.is(Standing.LEAVING)) - ownVote;
         return heard + 1 >= majority && serving < majority && staying + lostVoters >= majority;
     }

@@ -136,7 +136,7 @@ public final class MemberLease {
 
     /** Tells whether this member's leaving would take the majority away from members that mean to stay. */
     public synchronized boolean isNeededForMajority() {
-        return ledger != null && ledger.isNeededForMajority();
+        return ledger != null && ledger.isNeededForMajority(members());
     }
 
     public boolean isHeld() {
@@ -231,9 +231,7 @@ public final class MemberLease {
 
     private void tick(int majority, long length) {
         UUID self = node.getLocalMember().getUuid();
-        List<Listed> members = node.getClusterService().getMembers().stream()
-                .map(MemberLease::listed)
-                .toList();
+        List<Listed> members = members();
         if (members.isEmpty() || !node.getClusterService().isJoined()) {
             return;
         }
@@ -285,6 +283,12 @@ public final class MemberLease {
         }
         bytesRead = totals;
         return senders;
+    }
+
+    private List<Listed> members() {
+        return node.getClusterService().getMembers().stream()
+                .map(MemberLease::listed)
+                .toList();
     }
 
     private static Listed listed(Member member) {

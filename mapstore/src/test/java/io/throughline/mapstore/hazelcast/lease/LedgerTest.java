@@ -143,6 +143,14 @@ class LedgerTest {
     }
 
     @Test
+    void a_member_is_needed_as_soon_as_its_list_has_lost_another() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.kill(2);
+
+        assertThat(cluster.isNeeded(0)).isTrue();
+    }
+
+    @Test
     void a_member_without_a_majority_is_not_needed_for_one() {
         SimulatedCluster cluster = cluster(3, 2);
         cluster.kill(1);

@@ -104,7 +104,7 @@ final class SimulatedCluster {
     }
 
     boolean isNeeded(int member) {
-        return members.get(member).ledger.isNeededForMajority();
+        return members.get(member).ledger.isNeededForMajority(lists.get(members.get(member).listVersion));
     }
 
     List<Integer> listed() {
