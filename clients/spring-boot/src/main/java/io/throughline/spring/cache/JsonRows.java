@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -28,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code ["throughline:typed", JSON]}, where the JSON also names the class of each value.
  * </ol>
  *
- * <p>If none passes, they are tried again with each {@link LeftOutNull} left out.
+ * <p>If none passes, they are tried again with each {@link LeftOutNull} left out. A class with {@code @JsonAnySetter} would take
+ * the mark of such a null for a property. So the second and third form then have the JSON twice: first without the marks, to be read, and
+ * then with them, for {@link JsonFit}. Release 0.5.0 ignores what follows the first.
  *
  * <p>The starter of release 25e2933 knows only the first form, and may use the same rows during an upgrade. It must either get the
  * right result or fail. So the first form is used only if that release reads it correctly, and the others only if it cannot read them.
@@ -90,7 +93,7 @@ final class JsonRows {
             throws NotCacheableException {
         String json;
         try {
-            json = writer.forType(type).writeValueAsString(result);
+            json = onceOrTwice(writer.forType(type), result);
             requireSame(result, read(mark + json + "]", type));
         } catch (IOException | RuntimeException failure) {
             throw new NotCacheableException("Jackson cannot write it and read it back: " + reason(failure));
@@ -103,6 +106,14 @@ final class JsonRows {
             }
         }
         return row;
+    }
+
+    private static String onceOrTwice(ObjectWriter writer, @Nullable Object result) throws IOException {
+        String json = writer.writeValueAsString(result);
+        String withoutMarks = json.contains(LeftOutNull.MARK)
+                ? LeftOutNull.withoutMarks(writer).writeValueAsString(result)
+                : json;
+        return withoutMarks.equals(json) ? json : withoutMarks + "," + json;
     }
 
     private static boolean earlierReleaseAccepts(String row, JavaType type) {
@@ -133,11 +144,16 @@ final class JsonRows {
         String json = isTyped ? unmarked(row, TYPED) : row.startsWith(EXACT) ? unmarked(row, EXACT) : row;
         Object result = parseWithoutLoss(mapper, type, json);
         String today = mapper.writerFor(type).writeValueAsString(result);
-        String misfit = today.equals(json) ? null : JsonFit.misfit(mapper.readTree(json), mapper.readTree(today));
+        String misfit = today.equals(json) ? null : JsonFit.misfit(last(mapper, json), mapper.readTree(today));
         if (misfit != null) {
             throw new UnfitRowException("result" + misfit + " in the row");
         }
         return result;
+    }
+
+    private static JsonNode last(ObjectMapper mapper, String onceOrTwice) throws IOException {
+        JsonNode copies = mapper.readTree("[" + onceOrTwice + "]");
+        return copies.path(copies.size() - 1);
     }
 
     private static @Nullable Object parseWithoutLoss(ObjectMapper mapper, JavaType type, String json)

@@ -29,12 +29,17 @@ final class LeftOutNull extends BeanPropertyWriter {
         return leavesOutNulls ? writer.withAttribute(MARK, true) : writer;
     }
 
+    /** Returns a writer that leaves out the same nulls as the given one, and writes nothing in their place. */
+    static ObjectWriter withoutMarks(ObjectWriter writer) {
+        return writer.getAttributes().getAttribute(MARK) == null ? writer : writer.withAttribute(MARK, false);
+    }
+
     @Override
     public void serializeAsField(Object bean, JsonGenerator json, SerializerProvider provider) throws Exception {
-        if (provider.getAttribute(MARK) != null && get(bean) == null) {
-            json.writeNullField(MARK + getName());
-        } else {
+        if (!(provider.getAttribute(MARK) instanceof Boolean marks) || get(bean) != null) {
             super.serializeAsField(bean, json, provider);
+        } else if (marks) {
+            json.writeNullField(MARK + getName());
         }
     }
 

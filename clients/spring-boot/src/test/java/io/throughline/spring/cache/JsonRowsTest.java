@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -192,6 +194,32 @@ class JsonRowsTest {
             assertThat(rows.read(rows.write(event, type(Event.class)), type(Event.class)))
                     .isEqualTo(event);
         }
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    static class Webhook {
+        public @Nullable JsonNode payload;
+
+        @JsonAnyGetter
+        @JsonAnySetter
+        private final Map<String, Object> others = new TreeMap<>();
+    }
+
+    static final class SignedWebhook extends Webhook {
+        public @Nullable String signature;
+    }
+
+    @Test
+    void the_mark_of_a_null_does_not_become_a_property_of_a_class_that_takes_any() throws Exception {
+        Webhook webhook = new Webhook();
+        webhook.others.put("source", "shop");
+
+        String row = rows.write(webhook, type(Webhook.class));
+
+        assertSame(rows.read(row, type(Webhook.class)), webhook);
+        // Release 0.5.0 reads the element after the form's name.
+        assertSame(EARLIER_RELEASE.treeToValue(EARLIER_RELEASE.readTree(row).get(1), Webhook.class), webhook);
+        assertThatThrownBy(() -> rows.read(row, type(SignedWebhook.class))).isInstanceOf(UnfitRowException.class);
     }
 
     @ParameterizedTest
