@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
@@ -205,11 +206,7 @@ class ServingMemberTest {
 
     @Test
     void a_member_whose_partition_thread_hangs_is_not_live_and_is_replaced_even_with_a_blocked_log() throws Exception {
-        MemberProcess oldest = members.stream()
-                .filter(member ->
-                        isAt(member, client.getCluster().getMembers().iterator().next()))
-                .findFirst()
-                .orElseThrow();
+        MemberProcess oldest = members.get(indexOfOldest());
         String key = keyOf(members.indexOf(oldest));
         IMap<String, String> hanging = client.getMap("hanging");
         hanging.addInterceptor(new Hanging());
@@ -315,7 +312,7 @@ class ServingMemberTest {
         members.get(1).terminate();
         await().pollInterval(Duration.ofMillis(5)).until(() -> statusOf(members.get(1), "/health/ready") == 503);
 
-        assertVotesAgainAfterLoss();
+        assertVotesAgainAfterLoss(2);
     }
 
     /** The loss must fall into the second for which the leaving member still forwards requests. */
@@ -325,17 +322,49 @@ class ServingMemberTest {
         members.get(1).terminate();
         await().pollInterval(Duration.ofMillis(5)).until(() -> newLog().contains(" this lite"));
 
-        assertVotesAgainAfterLoss();
+        assertVotesAgainAfterLoss(2);
     }
 
-    private void assertVotesAgainAfterLoss() throws Exception {
-        members.get(2).kill();
+    /** The client sends all its calls through the leaving member. The first promotion fails, because it goes to the oldest member. */
+    @Test
+    @Tag("soak")
+    void the_leaving_member_votes_again_if_the_oldest_is_lost_while_it_waits_for_an_answer() throws Exception {
+        if (indexOfOldest() == 1) {
+            members.get(1).terminate();
+            resultOf(members.get(1).exitCode());
+            restore();
+        }
+        int oldest = indexOfOldest();
+        ClientConfig config = new ClientConfig().setClusterName("throughline");
+        config.getNetworkConfig().addAddress(network.addresses().get(1));
+        config.getNetworkConfig().getClusterRoutingConfig().setRoutingMode(RoutingMode.SINGLE_MEMBER);
+        HazelcastInstance forwarded = HazelcastClient.newHazelcastClient(config);
+        try {
+            IMap<String, String> map = forwarded.getMap("kv");
+            String key = keyOf(oldest);
+            members.get(1).terminate();
+            await().pollInterval(Duration.ofMillis(5)).until(() -> newLog().contains(" this lite"));
+            var unused = map.submitToKey(key, new Slow(6));
+            await().during(Duration.ofSeconds(2)).until(() -> members.get(1).isAlive());
+            members.get(oldest).pause();
+            await().until(() -> newLog().contains("waits with leaving"));
+
+            assertVotesAgainAfterLoss(oldest);
+        } finally {
+            forwarded.shutdown();
+        }
+    }
+
+    private void assertVotesAgainAfterLoss(int lost) throws Exception {
+        members.get(lost).kill();
 
         await().until(() -> newLog().contains("waits with leaving"));
-        await().ignoreExceptions().until(() -> kv.put("while it votes", "served") != null);
-        members.set(2, started(3));
+        await().until(() -> client.getCluster().getMembers().size() == MEMBERS - 1);
+        await().ignoreExceptions().until(() -> kv.put(keyOf(1), "it owns partitions again") == null);
+        members.set(lost, started(lost + 1));
 
         assertThat(resultOf(members.get(1).exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
+        assertThat(newLog()).as("a second handover").containsPattern("(?s)waits with leaving.* to lite member");
     }
 
     /** The client stays connected to the member that is cut off, which would hold its puts. */
@@ -374,6 +403,14 @@ class ServingMemberTest {
         assertThat(removed).isEmpty();
         assertThat(members)
                 .allSatisfy(member -> assertThat(liveStatusOf(member)).isEqualTo(200));
+    }
+
+    private int indexOfOldest() {
+        Member oldest = client.getCluster().getMembers().iterator().next();
+        return IntStream.range(0, MEMBERS)
+                .filter(index -> isAt(members.get(index), oldest))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String keyOf(int index) {

@@ -9,6 +9,7 @@ import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,11 +32,13 @@ final class Departure {
     private static final Duration UNTIL_ANSWERED = Duration.ofSeconds(5);
 
     private static final Duration UNTIL_SENT = Duration.ofMillis(200);
+    private static final Duration UNTIL_NEXT_PROMOTION = Duration.ofSeconds(1);
     private static final Duration LOOK = Duration.ofMillis(5);
 
     private final HazelcastInstance hazelcast;
     private final MemberLease lease;
     private final Duration within;
+    private boolean isDemoted;
 
     Departure(HazelcastInstance hazelcast) {
         this.hazelcast = hazelcast;
@@ -64,49 +67,44 @@ final class Departure {
     boolean go() {
         lease.announceLeaving();
         Deadline patience = Deadline.after(within);
-        awaitMajority(patience);
-        if (lease.hang().isPresent()) {
-            return false; // A handover would need the thread that hangs.
-        }
-        long start = System.nanoTime();
-        boolean isLite = handOver();
-        if (lease.hang().isPresent() || !hazelcast.getLifecycleService().isRunning()) {
-            return false; // The handover has ended only because this member was found to hang, or was fenced.
-        }
-        // Hazelcast cannot call a handover off. A member that is lost meanwhile may be missed only after the handover
-        // has ended.
-        Deadline clientsKnow = Deadline.after(isLite ? UNTIL_CLIENTS_KNOW : Duration.ZERO);
-        boolean staysLite = isLite;
-        if (becomesNeeded(clientsKnow) && !patience.hasPassed() && (!isLite || voteAgain())) {
-            staysLite = false;
+        Deadline handover;
+        // Hazelcast cannot call a handover off. So a member that is needed afterwards votes again, gets partitions
+        // back, and starts over.
+        do {
             awaitMajority(patience);
-            start = System.nanoTime();
-        }
-        if (isLite) {
-            pause(clientsKnow.left());
-            awaitAnswers();
-            pause(UNTIL_SENT);
-            start = System.nanoTime();
+            if (!canServe()) {
+                return false;
+            }
+            handover = Deadline.after(within);
+            isDemoted = isDemoted || handOver();
+            if (!canServe()) {
+                return false; // The handover has ended only because this member was found to hang, or was fenced.
+            }
+        } while (isDemoted && isNeededWhileForwarding(patience));
+        // After a handover that has failed, Hazelcast would not begin another (5.7.0, MigrationManagerImpl).
+        if (!isDemoted && mustStay(patience)) {
+            awaitMajority(patience);
+            if (!canServe()) {
+                return false;
+            }
+            handover = Deadline.after(within);
         }
         hazelcast.shutdown();
         // Hazelcast doesn't say whether it handed all over: it gives up, in silence, when its time is over.
-        return staysLite || Duration.ofNanos(System.nanoTime() - start).compareTo(within) < 0;
+        return isDemoted || !handover.hasPassed();
     }
 
-    private boolean becomesNeeded(Deadline until) {
-        while (!isNeeded()) {
-            if (until.hasPassed()) {
-                return false;
-            }
-            pause(LOOK);
-        }
-        return true;
+    /** False if this member has been fenced, or if a handover would need a thread that hangs. */
+    private boolean canServe() {
+        return lease.hang().isEmpty() && hazelcast.getLifecycleService().isRunning();
     }
 
     private boolean isNeeded() {
-        return lease.isNeededForMajority()
-                && lease.hang().isEmpty()
-                && hazelcast.getLifecycleService().isRunning();
+        return lease.isNeededForMajority() && canServe();
+    }
+
+    private boolean mustStay(Deadline patience) {
+        return isNeeded() && !patience.hasPassed();
     }
 
     private void awaitMajority(Deadline patience) {
@@ -121,23 +119,24 @@ final class Departure {
                 log.warn("This member leaves after {} s, although the rest will have no majority.", within.toSeconds());
                 return;
             }
+            if (isDemoted) {
+                voteAgain();
+            }
             pause(LOOK);
         }
     }
 
-    /**
-     * A lite member does not count towards a majority. The promotion gets it no partitions, and it cannot be demoted a second time (5.7.0,
-     * {@code MigrationManagerImpl}).
-     */
-    private boolean voteAgain() {
+    /** A lite member does not count towards a majority. The promotion needs the oldest member, which may be the one that is lost. */
+    private void voteAgain() {
+        Cluster cluster = hazelcast.getCluster();
         try {
-            hazelcast.getCluster().promoteLocalLiteMember();
-            return true;
+            if (cluster.getLocalMember().isLiteMember()) {
+                cluster.promoteLocalLiteMember();
+            }
+            isDemoted = false;
         } catch (RuntimeException e) {
-            log.warn(
-                    "This member cannot become a data member again, so the rest will have no majority: {}",
-                    e.getMessage());
-            return false;
+            log.warn("This member could not become a data member again: {}", e.getMessage());
+            pause(UNTIL_NEXT_PROMOTION);
         }
     }
 
@@ -155,13 +154,24 @@ final class Departure {
         }
     }
 
-    /** The count includes Hazelcast's own calls to other members, so it is enough to see zero once. */
-    private void awaitAnswers() {
+    /** Forwards requests until none is left, or until the others need this member. */
+    private boolean isNeededWhileForwarding(Deadline patience) {
         MemberInternals member = MemberInternals.of(hazelcast);
-        Deadline deadline = Deadline.after(UNTIL_ANSWERED);
-        while (member.pendingInvocations() > 0 && !deadline.hasPassed()) {
+        // The count of invocations includes Hazelcast's own calls to other members, so it is enough to see zero once.
+        return becomesNeeded(patience, UNTIL_CLIENTS_KNOW, () -> false)
+                || becomesNeeded(patience, UNTIL_ANSWERED, () -> member.pendingInvocations() == 0)
+                || becomesNeeded(patience, UNTIL_SENT, () -> false);
+    }
+
+    private boolean becomesNeeded(Deadline patience, Duration atMost, BooleanSupplier isOver) {
+        Deadline end = Deadline.after(atMost);
+        while (!mustStay(patience)) {
+            if (end.hasPassed() || isOver.getAsBoolean()) {
+                return false;
+            }
             pause(LOOK);
         }
+        return true;
     }
 
     private static void pause(Duration time) {
