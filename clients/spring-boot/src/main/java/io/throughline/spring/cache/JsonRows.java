@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code ["throughline:typed", JSON]}, where the JSON also names the class of each value.
  * </ol>
  *
- * <p>If none passes, they are tried again with each {@link LeftOutNull} left out. A class with {@code @JsonAnySetter} would take
- * the mark of such a null for a property. So the second and third form then have the JSON twice: first without the marks, to be read, and
- * then with them, for {@link JsonFit}. Release 0.5.0 ignores what follows the first.
+ * <p>If none passes, the last two are tried again with each {@link LeftOutNull} left out. Any version of the class that has
+ * {@code @JsonAnySetter} would take the mark of such a null for a property. So the row then has the JSON twice: first without the marks, to
+ * be read, and then with them, for {@link JsonFit}. Release 0.5.0 ignores what follows the first.
  *
  * <p>The starter of release 25e2933 knows only the first form, and may use the same rows during an upgrade. It must either get the
  * right result or fail. So the first form is used only if that release reads it correctly, and the others only if it cannot read them.
@@ -59,18 +59,19 @@ final class JsonRows {
     }
 
     String write(@Nullable Object result, JavaType type) throws NotCacheableException {
-        try {
-            return write(result, type, /* leavesOutNulls= */ false);
-        } catch (NotCacheableException perhapsForNull) {
-            return write(result, type, /* leavesOutNulls= */ true);
-        }
-    }
-
-    private String write(@Nullable Object result, JavaType type, boolean leavesOutNulls) throws NotCacheableException {
-        Optional<String> plain = plain(LeftOutNull.requested(CacheJson.PLAIN.writer(), leavesOutNulls), result, type);
+        Optional<String> plain = plain(result, type);
         if (plain.isPresent()) {
             return plain.get();
         }
+        try {
+            return exactOrTyped(result, type, /* leavesOutNulls= */ false);
+        } catch (NotCacheableException perhapsForNull) {
+            return exactOrTyped(result, type, /* leavesOutNulls= */ true);
+        }
+    }
+
+    private String exactOrTyped(@Nullable Object result, JavaType type, boolean leavesOutNulls)
+            throws NotCacheableException {
         try {
             return marked(EXACT, LeftOutNull.requested(CacheJson.EXACT.writer(), leavesOutNulls), result, type);
         } catch (NotCacheableException needsClassNames) {
@@ -78,9 +79,9 @@ final class JsonRows {
         }
     }
 
-    private Optional<String> plain(ObjectWriter writer, @Nullable Object result, JavaType type) {
+    private Optional<String> plain(@Nullable Object result, JavaType type) {
         try {
-            String row = writer.writeValueAsString(result);
+            String row = CacheJson.PLAIN.writeValueAsString(result);
             requireSame(result, CacheJson.PLAIN.readValue(row, type));
             requireSame(result, read(row, type));
             return Optional.of(row);

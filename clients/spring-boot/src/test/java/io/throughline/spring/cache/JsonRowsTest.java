@@ -189,7 +189,7 @@ class JsonRowsTest {
         String row = rows.write(new Profile(), type(Profile.class));
 
         assertSame(rows.read(row, type(Profile.class)), new Profile());
-        assertSame(EARLIER_RELEASE.readValue(row, Profile.class), new Profile());
+        assertSame(asRelease050Reads(row, Profile.class), new Profile());
         for (Event event : List.of(new Event(null, "noon"), new Event(null, LONG_DECIMAL), new Event(null, BERLIN))) {
             assertThat(rows.read(rows.write(event, type(Event.class)), type(Event.class)))
                     .isEqualTo(event);
@@ -217,9 +217,26 @@ class JsonRowsTest {
         String row = rows.write(webhook, type(Webhook.class));
 
         assertSame(rows.read(row, type(Webhook.class)), webhook);
-        // Release 0.5.0 reads the element after the form's name.
-        assertSame(EARLIER_RELEASE.treeToValue(EARLIER_RELEASE.readTree(row).get(1), Webhook.class), webhook);
+        assertSame(asRelease050Reads(row, Webhook.class), webhook);
         assertThatThrownBy(() -> rows.read(row, type(SignedWebhook.class))).isInstanceOf(UnfitRowException.class);
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    static final class OlderWebhook {
+        public @Nullable JsonNode payload;
+    }
+
+    @Test
+    void the_mark_of_a_null_does_not_become_a_property_of_a_newer_class_that_takes_any() throws Exception {
+        String row = rows.write(new OlderWebhook(), type(OlderWebhook.class));
+
+        assertSame(rows.read(row, type(Webhook.class)), new Webhook());
+        assertSame(asRelease050Reads(row, Webhook.class), new Webhook());
+    }
+
+    /** That release reads the element after the form's name. */
+    private static <T> T asRelease050Reads(String exactRow, Class<T> type) throws JsonProcessingException {
+        return EARLIER_RELEASE.treeToValue(EARLIER_RELEASE.readTree(exactRow).get(1), type);
     }
 
     @ParameterizedTest
