@@ -133,20 +133,25 @@ final class Departure {
             if (cluster.getLocalMember().isLiteMember()) {
                 cluster.promoteLocalLiteMember();
             }
-            isDemoted = false;
         } catch (RuntimeException e) {
             log.warn("This member could not become a data member again: {}", e.getMessage());
             pause(UNTIL_NEXT_PROMOTION);
         }
+        isDemoted = cluster.getLocalMember().isLiteMember();
     }
 
     /** False where there is no one to hand over to, or it took too long. */
     private boolean handOver() {
         Cluster cluster = hazelcast.getCluster();
+        boolean wasLite = cluster.getLocalMember().isLiteMember();
         try {
             cluster.demoteLocalDataMember();
             return true;
         } catch (RuntimeException e) {
+            // The oldest member sends the new member list before it answers, and may be lost in between.
+            if (!wasLite && cluster.getLocalMember().isLiteMember()) {
+                return true;
+            }
             log.info(
                     "This member shuts down with its partitions, because it is the last one or its handover took too long: {}",
                     e.getMessage());
