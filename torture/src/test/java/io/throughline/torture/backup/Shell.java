@@ -8,7 +8,9 @@ import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.MemberCommand;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,12 +135,39 @@ record Shell(Path folder, String path) {
         return builder;
     }
 
-    /** Members and servers are no children of this JVM, so they are known by the folder in their command lines. */
+    /**
+     * Returns when no process of this folder is left. It looks again after each round, because a process may have started another
+     * just before it was killed.
+     */
     static void killAllIn(Path folder) {
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(folder + "/"))
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .toList()
-                .forEach(ProcessHandle::destroyForcibly);
+        for (List<ProcessHandle> left = processesIn(folder); !left.isEmpty(); left = processesIn(folder)) {
+            left.stream()
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                    .toList()
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Members, servers and background jobs are no children of this JVM, so they are known by the folder that they name or work in. */
+    private static List<ProcessHandle> processesIn(Path folder) {
+        List<String> working = workingIn(folder);
+        return ProcessHandle.allProcesses()
+                .filter(process -> working.contains("/proc/" + process.pid() + "/cwd")
+                        || process.info().commandLine().orElse("").contains(folder + "/"))
+                .toList();
+    }
+
+    /** PostgreSQL's user reads the links, because root in a container lacks the right to read another user's (CAP_SYS_PTRACE). */
+    private static List<String> workingIn(Path folder) {
+        String search = "find /proc/[0-9]*/cwd -lname \"$0\" -o -lname \"$0/*\"";
+        try (BufferedReader links = new ProcessBuilder(
+                        Account.current().command(List.of("bash", "-c", search, folder.toString())))
+                .redirectError(Redirect.DISCARD)
+                .start()
+                .inputReader()) {
+            return links.lines().toList();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }
