@@ -13,6 +13,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
@@ -53,7 +54,10 @@ class ServingMemberTest {
     private static final int MEMBERS = 3;
     private static final String SETTINGS = """
             partitions: 23
-            allowed-packages: [io.throughline.member.ServingMemberTest$Slow, io.throughline.member.ServingMemberTest$Hanging]
+            allowed-packages:
+              - io.throughline.member.ServingMemberTest$Slow
+              - io.throughline.member.ServingMemberTest$OwnersPid
+              - io.throughline.member.ServingMemberTest$Hanging
             maps:
               large: {value-format: binary, semantics: plain, max-value-bytes: 41943040}
               hanging: {value-format: text}
@@ -89,6 +93,20 @@ class ServingMemberTest {
             return new CompletableFuture<String>()
                     .completeOnTimeout("done", seconds, TimeUnit.SECONDS)
                     .join();
+        }
+    }
+
+    static final class OwnersPid implements EntryProcessor<String, String, Long>, ReadOnly {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Long process(Map.Entry<String, String> entry) {
+            return ProcessHandle.current().pid();
+        }
+
+        @Override
+        public EntryProcessor<String, String, Long> getBackupProcessor() {
+            return null;
         }
     }
 
@@ -278,8 +296,7 @@ class ServingMemberTest {
 
     @Test
     void a_pause_during_a_handover_costs_no_majority() throws Exception {
-        members.get(0).terminate();
-        await().pollInterval(Duration.ofMillis(10)).until(() -> statusOf(members.get(0), "/health/ready") == 503);
+        beginLongHandover(0);
         members.get(2).pause();
         await().during(Duration.ofSeconds(5)).until(() -> members.get(2).isAlive());
         members.get(2).resume();
@@ -307,12 +324,18 @@ class ServingMemberTest {
     /** The handover ends without the lost member, and makes the leaving one a lite member, which has no vote. */
     @Test
     void a_member_votes_again_if_another_is_lost_during_its_handover() throws Exception {
-        // The handover waits for this, and could otherwise end within 100 ms.
-        var unused = kv.submitToKey(keyOf(1), new Slow(4));
-        members.get(1).terminate();
-        await().pollInterval(Duration.ofMillis(5)).until(() -> statusOf(members.get(1), "/health/ready") == 503);
+        beginLongHandover(1);
 
         assertVotesAgainAfterLoss(2);
+    }
+
+    /** The handover waits for a slow entry processor. It could otherwise end within 100 ms, before the test's fault begins. */
+    private void beginLongHandover(int index) {
+        String key = keyOf(index);
+        var unused = kv.submitToKey(key, new Slow(5));
+        await().until(() -> !answersAtOnce(key));
+        members.get(index).terminate();
+        await().pollInterval(Duration.ofMillis(5)).until(() -> statusOf(members.get(index), "/health/ready") == 503);
     }
 
     /** The loss must fall into the second for which the leaving member still forwards requests. */
@@ -413,14 +436,18 @@ class ServingMemberTest {
                 .orElseThrow();
     }
 
+    /** Asks the owner too, because a client's partition table can be 500 ms behind the migrations to a restarted member. */
     private String keyOf(int index) {
+        MemberProcess member = members.get(index);
         return await().ignoreExceptions()
                 .pollInterval(Duration.ofMillis(5))
                 .until(
                         () -> UUID.randomUUID().toString(),
-                        key -> isAt(
-                                members.get(index),
-                                client.getPartitionService().getPartition(key).getOwner()));
+                        key -> isAt(member, ownerOf(key)) && kv.executeOnKey(key, new OwnersPid()) == member.pid());
+    }
+
+    private Member ownerOf(String key) {
+        return client.getPartitionService().getPartition(key).getOwner();
     }
 
     private static boolean isAt(MemberProcess process, Member member) {
