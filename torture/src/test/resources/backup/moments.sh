@@ -49,6 +49,8 @@ create() {
 timeline() { sql "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::integer"; }
 take_backup() { "$WORK/docker/patroni/take-backup" && sleep 1; }
 is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'")" = 0 ]; }
+has_failed_to_archive() { [ "$(sql 'SELECT failed_count > 0 FROM pg_stat_archiver')" = t ]; }
+has_standby() { [ "$(sql "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'sync'")" = 1 ]; }
 
 # From now on a commit needs a standby, as on a real shard. pg_receivewal stands in for one, and follows each server that starts here.
 require_standby() {
@@ -58,6 +60,7 @@ require_standby() {
     rm -rf "$WORK/standby" && mkdir "$WORK/standby"
     pg_receivewal --synchronous --no-loop --directory "$WORK/standby" || true
   done &> /dev/null &
+  until has_standby; do sleep 0.1; done
 }
 
 # Runs a command on a spare server, which has the shard's settings and repository, and no standby.
@@ -74,7 +77,7 @@ misbehave() {
   sql "INSERT INTO marks VALUES ('!')"
   local segment number
   segment="$(sql 'SELECT pg_walfile_name(pg_switch_wal())')"
-  for _ in {1..20}; do is_archived || sleep 0.1; done
+  until is_archived || has_failed_to_archive; do sleep 0.1; done
   pg_ctl stop -s -m immediate
   number="${segment:0:8}"
   find repository/archive -name "$number*-*" -newer strays.begun >> strays
