@@ -2,6 +2,7 @@
 
 import os
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, Callable, Iterator
@@ -11,7 +12,6 @@ import throughline
 import yaml
 from hazelcast import HazelcastClient
 from hazelcast.proxy.map import BlockingMap
-from throughline.workers import on_new_thread
 
 from counts import Counts
 from grid_under_test import GridUnderTest
@@ -108,8 +108,9 @@ def fresh_key() -> str:
 
 
 def from_new_thread(call: Callable[..., Any], *arguments: Any) -> Any:
-    """One thread's calls of a key wait for each other, and those of different threads do not."""
-    return on_new_thread(lambda: call(*arguments), "caller").result()
+    """One thread's calls of a key wait for each other, and those of different threads do not. The thread has ended on return."""
+    with ThreadPoolExecutor(1, "caller") as thread:
+        return thread.submit(call, *arguments).result()
 
 
 def fresh_key_where(condition: Callable[[str], bool]) -> str:
