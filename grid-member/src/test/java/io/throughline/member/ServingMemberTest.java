@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +106,7 @@ class ServingMemberTest {
         }
 
         @Override
-        public EntryProcessor<String, String, Long> getBackupProcessor() {
+        public @Nullable EntryProcessor<String, String, Long> getBackupProcessor() {
             return null;
         }
     }
