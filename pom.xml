@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.throughline</groupId>
   <artifactId>throughline</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Throughline</name>
   <description>A write-through data grid: Hazelcast in front of sharded, synchronously replicated PostgreSQL.</description>

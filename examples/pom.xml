@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>examples</artifactId>
   <packaging>pom</packaging>

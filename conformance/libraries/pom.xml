@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- This is a module of its own, because the libraries and Hazelcast's test jar each register serializers in every member of the JVM. -->

@@ -23,4 +23,4 @@ images:
   # Put your own registry into newName. No public registry has our images, and a name under .invalid never resolves.
   - name: registry.invalid/throughline/member
     newName: registry.invalid/throughline/member
-    newTag: 0.6.0-SNAPSHOT
+    newTag: 0.7.0-SNAPSHOT

@@ -4,7 +4,7 @@
   <!-- Without the parent, whose versions of everything else an application would import as well. -->
   <groupId>io.throughline</groupId>
   <artifactId>throughline-bom</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Throughline versions</name>
   <description>The versions of Throughline's libraries, and of the Hazelcast that they are made for, to be imported.</description>

@@ -100,7 +100,7 @@ class LauncherTest {
     void it_is_built_on_first_use_and_again_when_a_source_is_newer() throws IOException {
         Launcher launcher = Launcher.bare(home);
         Path bin = launcher.program("mvn", """
-                echo '[INFO] Building Throughline bench 0.6.0-SNAPSHOT        [6/6]'
+                echo '[INFO] Building Throughline bench 0.7.0-SNAPSHOT        [6/6]'
                 mkdir -p release/commands/target/lib && echo jar > release/commands/target/lib/a.jar
                 echo built >> builds""");
         launcher.program(
@@ -126,12 +126,12 @@ class LauncherTest {
                 "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 17' >&2; exit 0");
         launcher.program("javac", "exit 0");
         Map<String, String> environment = Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin");
-        Path jar = file("local-postgres/target/local-postgres-0.6.0-SNAPSHOT.jar", "jar");
-        file("release/commands/target/lib/local-postgres-0.6.0-SNAPSHOT.jar", "jar");
+        Path jar = file("local-postgres/target/local-postgres-0.7.0-SNAPSHOT.jar", "jar");
+        file("release/commands/target/lib/local-postgres-0.7.0-SNAPSHOT.jar", "jar");
 
         launcher.run(environment, "status").expect(ExitCode.DONE);
         assertThat(home.resolve("builds")).doesNotExist();
-        assertThat(home.resolve("target/grid/current/lib/local-postgres-0.6.0-SNAPSHOT.jar"))
+        assertThat(home.resolve("target/grid/current/lib/local-postgres-0.7.0-SNAPSHOT.jar"))
                 .hasContent("jar");
 
         Files.delete(home.resolve("target/grid/current"));
