@@ -12,6 +12,8 @@ from throughline import ResilientGrid
 from throughline.futures import succeeded
 from throughline.wakeups import Wakeups
 
+pytestmark = pytest.mark.gate
+
 
 @pytest.mark.parametrize("name, many", [("put_all", {}), ("put_each", {}), ("get_all", []), ("get_each", [])])
 def test_other_tasks_go_on_while_many_operations_begin(resilient: ResilientGrid, monkeypatch: pytest.MonkeyPatch, name: str, many: Any):

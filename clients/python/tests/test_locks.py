@@ -38,6 +38,8 @@ from throughline import (
 from throughline.lock_caller import Session
 from throughline.lock_format import CALLERS, DECLARATION, MAP, Entry, LockState
 
+pytestmark = pytest.mark.gate
+
 Send = Callable[[], bool]
 
 

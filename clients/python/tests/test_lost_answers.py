@@ -19,6 +19,8 @@ from patience import PATIENCE, direct_timeout_only_if, no_direct_timeout
 from shards import Shards
 from tcp_proxy import TcpProxy
 
+pytestmark = pytest.mark.gate
+
 
 @pytest.fixture
 def proxy(grid: GridUnderTest) -> Iterator[TcpProxy]:

@@ -29,6 +29,8 @@ from patience import PATIENCE
 from shards import Shards
 from test_overload import await_hanging_client, held_row
 
+pytestmark = pytest.mark.gate
+
 
 class Member:
     """Answers each put with this error, and no evict."""

@@ -13,6 +13,8 @@ from grid_under_test import GridUnderTest
 from patience import PATIENCE
 from prometheus_client import CollectorRegistry
 
+pytestmark = pytest.mark.gate
+
 PROMISED = Path(__file__).parents[3] / "docs" / "public" / "metrics.txt"
 
 

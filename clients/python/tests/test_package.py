@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 import throughline
 
+pytestmark = pytest.mark.gate
+
 FOLDER = Path(__file__).parents[1]
 PIP = ("--quiet", "--disable-pip-version-check", "--no-index", "--no-build-isolation")
 

@@ -8,6 +8,8 @@ from conftest import PATIENT, Open
 from hazelcast import HazelcastClient
 from throughline import Decision, ServedBy
 
+pytestmark = pytest.mark.gate
+
 NOISE = "".join(map(chr, random.Random(1).choices(range(33, 127), k=64 << 10)))
 
 

@@ -16,6 +16,8 @@ from grid_errors import GridError
 from memory import is_held
 from shards import Shards, column
 
+pytestmark = pytest.mark.gate
+
 VALUES: dict[str, tuple[Any, Any, Any]] = {
     "kv": ("one", "zwölf 'quoted' \\ \"😀\" %s {0} --", ""),
     "documents": tuple(HazelcastJsonValue(text) for text in ('{"n": 1}', '{"n":2, "s":"ü\\n\'" }', "[3, null]")),

@@ -17,6 +17,8 @@ from grid_under_test import GridUnderTest
 from patience import PATIENCE
 from shards import Shards
 
+pytestmark = pytest.mark.gate
+
 # Nobody has this name, so no commit is released.
 NOBODY = "ANY 1 (nobody)"
 

@@ -30,6 +30,8 @@ from throughline import (
 )
 from throughline.login import Login, reaches_members
 
+pytestmark = pytest.mark.gate
+
 DENIED = "[REFUSED ACCESS_DENIED]"
 NODE_CLIENT = "hazelcast-client@5.6.0"
 

@@ -17,6 +17,8 @@ from throughline.statements import Kind
 from throughline.table_shape import KeyPart, TableColumn, TableShape
 from throughline.write_statements import DirectCopy
 
+pytestmark = pytest.mark.gate
+
 
 def serialized_string(text):
     return struct.pack(">iii", 0, -11, len(text.encode())) + text.encode()

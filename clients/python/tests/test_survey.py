@@ -13,6 +13,8 @@ from throughline.settings import Host, Settings
 from throughline.shard import DirectShard
 from throughline.survey import History, Survey
 
+pytestmark = pytest.mark.gate
+
 PRIMARY, SECOND = Host("primary", 5432), Host("second", 5432)
 
 

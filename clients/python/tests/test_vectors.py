@@ -17,6 +17,8 @@ from throughline.attempt import Attempt, AttemptEnvelope, AttemptSerializer
 from throughline.rows import InvalidRow, KeyType, ValueType
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
 
+pytestmark = pytest.mark.gate
+
 VECTORS = Path(__file__).parents[2] / "vectors"
 KEYS = json.loads((VECTORS / "keys.json").read_text(encoding="utf-8"))
 ENVELOPES = json.loads((VECTORS / "envelopes.json").read_text(encoding="utf-8"))

@@ -3,11 +3,14 @@
 import subprocess
 import time
 
+import pytest
 from conftest import fresh_key_where
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
 from hazelcast.listener import ClusterViewListenerService
 from patience import PATIENCE
+
+pytestmark = pytest.mark.gate
 
 
 def wait_until(condition):

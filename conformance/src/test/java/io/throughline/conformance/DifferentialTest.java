@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Sends the same random calls to a grid and to stock members without a store. See docs/internals/proofs.md. */
+@Tag("gate")
 class DifferentialTest {
 
     /** These seeds reach every table of {@link Setup}. */

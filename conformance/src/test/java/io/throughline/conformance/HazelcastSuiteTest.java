@@ -92,6 +92,7 @@ class HazelcastSuiteTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("classes")
+    @Tag("gate")
     void the_grid_passes_what_stock_members_pass_except_for_the_known_differences(
             HazelcastTests tests, Clusters clusters) {
         Map<String, Executable> chosen = tests.byName();

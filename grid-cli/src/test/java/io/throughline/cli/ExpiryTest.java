@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ResourceLock(Grids.OWN)
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class ExpiryTest {
 
     private static final String SETTINGS = """

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A shard gets half of the partitions, is backed up, gets the other half, and is restored. */
 @Tag("slow")
+@Tag("gate")
 class MissingPartitionsTest {
 
     private static final String DATABASE = "throughline";

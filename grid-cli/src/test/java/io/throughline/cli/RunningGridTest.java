@@ -84,6 +84,7 @@ class RunningGridTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("gate")
     void json_output_has_every_field_that_is_promised(boolean byConfig, @TempDir Path folder) throws IOException {
         SharedGrid either = byConfig ? remote : grid;
         Set<String> printed = fields(InProcess.grid("size", "--json").json())
@@ -116,6 +117,7 @@ class RunningGridTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("gate")
     void status_and_doctor_name_what_is_not_stored_and_still_succeed(boolean byConfig) {
         SharedGrid either = byConfig ? remote : grid;
         HazelcastInstance client = HazelcastClient.newHazelcastClient(

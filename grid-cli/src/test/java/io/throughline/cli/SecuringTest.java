@@ -76,6 +76,7 @@ class SecuringTest {
     }
 
     @Test
+    @Tag("gate")
     void under_load_no_call_fails_and_no_write_is_lost() throws IOException {
         secureUnderLoad(1);
     }

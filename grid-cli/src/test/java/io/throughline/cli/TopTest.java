@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TopTest {
 
     @Test
+    @Tag("gate")
     void piped_it_is_one_table_without_anything_that_moves_a_cursor(SharedGrid grid) {
         String table = grid.launch("top").expect(ExitCode.DONE).out();
 

@@ -78,6 +78,7 @@ class WholeVisitTest {
     }
 
     @Test
+    @Tag("gate")
     void what_worked_before_the_grid_came_works_while_it_comes_restarts_and_is_removed() throws Throwable {
         visit(() -> steps(() -> theGridComes("--members 1 --table customers --table orders")));
     }

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class KeptRefusalTest {
 
     private static final HazelcastJsonValue TAKEN = json("{'email':'taken'}");

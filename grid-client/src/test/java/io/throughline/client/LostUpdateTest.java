@@ -140,6 +140,7 @@ class LostUpdateTest {
     }
 
     @Test
+    @Tag("gate")
     void in_every_order_the_last_that_was_acknowledged_stays() throws Exception {
         interleave(CASES);
     }
@@ -254,6 +255,7 @@ class LostUpdateTest {
 
     /** It was read and built upon by another client meanwhile. */
     @Test
+    @Tag("gate")
     void an_attempt_that_landed_and_its_fallback_take_effect_once() throws Exception {
         String key = grid.freshKey();
         DirectOperation operation = rows.put(key, "A");
@@ -268,6 +270,7 @@ class LostUpdateTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("gate")
     void an_attempt_held_in_the_middle_of_its_batch_in_the_database_is_refused_when_it_gets_to_its_row(
             boolean rowExists) throws Exception {
         List<String> keys = keysOfOneLane(3);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedGrid.Once.class)
 @Tag("slow")
+@Tag("gate")
 class MembersGoneTest {
 
     /** A putAll of more must not be refused for its own size. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class MovingPartitionsTest {
 
     /** Most puts fall back, so their attempts and their direct writes race across the switches. */

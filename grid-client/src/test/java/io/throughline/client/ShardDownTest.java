@@ -46,6 +46,7 @@ class ShardDownTest {
     }
 
     @Test
+    @Tag("gate")
     void its_puts_fail_as_the_shards_and_the_other_shards_puts_go_through_the_cache() throws Exception {
         putWhileAShardHangs();
     }

@@ -25,6 +25,7 @@ class SilentPrimaryTest {
     private static final Duration AFTER_PROMOTION = Duration.ofSeconds(10);
 
     @Test
+    @Tag("gate")
     void members_and_a_resilient_client_write_soon_after_the_promotion(SharedGrid grid) throws InterruptedException {
         // A write that does not find the new primary fails by its own timeout.
         writeAfterAPromotion(grid, PATIENCE);

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("faults")
+@Tag("gate")
 class FrozenMemberTest {
 
     private static final int MEMBERS = 5;

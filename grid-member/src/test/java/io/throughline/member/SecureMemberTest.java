@@ -222,6 +222,7 @@ class SecureMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_scrape_has_the_metrics_of_security_and_goes_on_without_postgres() throws IOException {
         Scrape scrape = scrape();
         assertThat(scrape.lines().stream()

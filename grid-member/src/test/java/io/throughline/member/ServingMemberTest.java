@@ -210,6 +210,7 @@ class ServingMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_blocked_log_stops_no_call_and_no_exit() throws Exception {
         String key = keyOf(1);
         outputs.get(1).block();
@@ -224,6 +225,7 @@ class ServingMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_member_whose_partition_thread_hangs_is_not_live_and_is_replaced_even_with_a_blocked_log() throws Exception {
         MemberProcess oldest = members.get(indexOfOldest());
         String key = keyOf(members.indexOf(oldest));
@@ -240,6 +242,7 @@ class ServingMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_hung_member_that_is_asked_to_leave_ends_and_its_keys_are_served_again() throws Exception {
         String key = keyOf(1);
         IMap<String, String> hanging = client.getMap("hanging");
@@ -274,6 +277,7 @@ class ServingMemberTest {
 
     /** It takes longer than any other blocked task may. */
     @Test
+    @Tag("gate")
     void a_long_entry_processor_is_no_hang() throws Exception {
         assertThat(resultOf(kv.submitToKey(keyOf(0), new Slow(14)).toCompletableFuture()))
                 .isEqualTo("done");
@@ -283,6 +287,7 @@ class ServingMemberTest {
 
     /** Its two backups take 13 s, which is also longer than Hazelcast's own heartbeat timeout. */
     @Test
+    @Tag("gate")
     void a_large_value_on_a_slow_network_expels_nobody() {
         IMap<String, byte[]> large = client.getMap("large");
         String key = keyOf(2);
@@ -296,6 +301,7 @@ class ServingMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_pause_during_a_handover_costs_no_majority() throws Exception {
         beginLongHandover(0);
         members.get(2).pause();
@@ -308,6 +314,7 @@ class ServingMemberTest {
     }
 
     @Test
+    @Tag("gate")
     void a_member_does_not_leave_until_a_lost_one_is_back() throws Exception {
         members.get(2).kill();
         await().until(() -> SplittableGrid.sizeSeenBy(members.get(1)) == 2);
@@ -324,6 +331,7 @@ class ServingMemberTest {
 
     /** The handover ends without the lost member, and makes the leaving one a lite member, which has no vote. */
     @Test
+    @Tag("gate")
     void a_member_votes_again_if_another_is_lost_during_its_handover() throws Exception {
         beginLongHandover(1);
 
@@ -393,6 +401,7 @@ class ServingMemberTest {
 
     /** The client stays connected to the member that is cut off, which would hold its puts. */
     @Test
+    @Tag("gate")
     void no_put_fails_that_begins_when_the_client_hears_of_a_removal() throws Exception {
         // The client takes its view from the only member that it knows.
         ClientConfig config = new ClientConfig().setClusterName("throughline");

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Hazelcast's own members, with the -all jar dropped in and docs/guides/embedded.md followed. Nothing else is on their class path. */
 @Tag("slow")
+@Tag("gate")
 class StockMemberIT {
 
     private static final int MEMBERS = 2;

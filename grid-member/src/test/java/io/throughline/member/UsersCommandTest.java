@@ -182,6 +182,7 @@ class UsersCommandTest {
     }
 
     @Test
+    @Tag("gate")
     void rights_are_added_and_taken_one_by_one() throws IOException {
         grid.add("ada --read kv --read jobs-* --write orders").expect(0);
         JsonNode ada = new ObjectMapper()

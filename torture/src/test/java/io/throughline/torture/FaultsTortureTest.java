@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * and cut off. A fault that was injected may still have done nothing, so this test looks for the effect of each.
  */
 @Tag("faults")
+@Tag("gate")
 final class FaultsTortureTest {
 
     /**

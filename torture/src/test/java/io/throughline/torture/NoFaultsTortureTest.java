@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** The torture that every build runs: all calls of the map on keys that expire after a second, with no fault. */
 @Tag("slow")
+@Tag("gate")
 final class NoFaultsTortureTest {
 
     @Test

@@ -42,6 +42,7 @@ import org.springframework.util.ReflectionUtils;
 /** A client of a grid, whose one member is an application too. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class ApplicationTest {
 
     @EnableAutoConfiguration

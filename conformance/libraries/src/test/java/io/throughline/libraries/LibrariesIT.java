@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
  * They share one idle wait and one restart, so the tests of this class run in order.
  */
 @Tag("slow")
+@Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LibrariesIT {

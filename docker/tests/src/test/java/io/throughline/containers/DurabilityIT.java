@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ComposeGrid.Once.class)
 @Tag("slow")
+@Tag("gate")
 class DurabilityIT {
 
     private static final Duration WAITS_FOR = Duration.ofSeconds(3);

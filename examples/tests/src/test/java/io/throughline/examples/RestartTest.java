@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The examples that are written for plain Hazelcast. They share one test, because a restart of the grid takes long. */
 @Tag("slow")
+@Tag("gate")
 class RestartTest {
 
     private static final String SPRING = "org.springframework.session, org.springframework.security";

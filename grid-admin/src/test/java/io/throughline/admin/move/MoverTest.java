@@ -117,6 +117,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void movers_that_die_at_one_step_after_the_other_finish_the_move() throws SQLException {
         for (Phase phase : List.of(Phase.CHECKING, Phase.COPYING, Phase.COMPARING, Phase.SWITCHING)) {
             dieAt(phase);
@@ -161,6 +162,7 @@ class MoverTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void a_stalled_mover_that_was_replaced_harms_nothing(Phase phase) {
         assertThatThrownBy(() -> grid.drain(source, at(phase, () -> {
                     grid.drain(source, MoveOptions.DEFAULT.withTakeOver(true));
@@ -170,6 +172,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_second_mover_is_refused_until_the_first_has_been_silent_for_long() {
         try (Claim first = Claim.take(grid.config, grid.owner(), MoveOptions.DEFAULT)) {
             assertThatThrownBy(() -> grid.mover().cancel())
@@ -183,6 +186,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_switch_that_stalls_lets_the_writers_go_on() {
         trap(
                 receiver,
@@ -201,6 +205,7 @@ class MoverTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CHECKING", "SWITCHING"})
+    @Tag("gate")
     void a_transaction_that_commits_while_the_mover_waits_for_it_is_not_missed(Phase phase) throws Exception {
         try (Connection open = database.connect(source)) {
             CompletableFuture<Boolean> begun = new CompletableFuture<>();
@@ -266,6 +271,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_wrong_partition_is_refused_also_if_it_is_written_during_the_move() {
         String wrong =
                 "INSERT INTO kv.entries (key, partition, written_at) VALUES ('x', " + grid.partition("a") + ", now())";
@@ -290,6 +296,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_step_that_would_not_fit_on_a_local_disk_is_refused() throws SQLException {
         assumeTrue(Files.exists(Path.of("/proc/self/cmdline")), "only Linux shows a server's folder");
         try (Claim claim = Claim.take(grid.config, grid.owner(), MoveOptions.DEFAULT)) {
@@ -299,6 +306,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_copy_that_differs_is_not_switched_to() {
         String asMover = "SET SESSION AUTHORIZATION throughline_owner; SET throughline.mover = on; ";
         assertThatThrownBy(() -> grid.drain(
@@ -311,6 +319,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_plan_names_everything_that_is_in_the_way() {
         List.of(ONE, TWO).forEach(shard -> trap(shard, "AFTER DELETE ON kv.entries", "NULL"));
         assertThat(grid.mover().planDrain(source).warnings())
@@ -379,6 +388,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_shard_that_lags_is_brought_up_to_date_and_one_from_before_its_last_move_is_refused() throws SQLException {
         database.execute(source, "UPDATE throughline.routes SET version = version + 2, id = gen_random_uuid()");
         grid.mover().cancel();
@@ -394,6 +404,7 @@ class MoverTest {
     }
 
     @Test
+    @Tag("gate")
     void a_long_scan_does_not_hold_a_move_up_and_batches_keep_their_shortcuts_afterwards() throws SQLException {
         List<Table> tables = List.of(Tables.of(grid.config.maps().get(0)));
         QuickGuard guard = new QuickGuard(CommitGuard.STANDBYS);

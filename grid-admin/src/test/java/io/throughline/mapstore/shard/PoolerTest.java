@@ -50,6 +50,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** PgBouncer between Throughline and its servers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class PoolerTest {
 
     private static final String NAMED = "is a connection pooler in transaction or statement mode";

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class UnansweredWritesTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(50);

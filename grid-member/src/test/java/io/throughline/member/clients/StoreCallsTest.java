@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What each call makes the members send to the shards: the table of docs/guides/clients.md. */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("slow")
+@Tag("gate")
 class StoreCallsTest {
 
     /** Something done to a key. */

@@ -56,6 +56,7 @@ class FullHeapTest {
     }
 
     @Test
+    @Tag("gate")
     void puts_as_fast_as_they_go_are_slowed_down_and_none_is_lost() throws InterruptedException {
         double evictedBefore = grid.everywhere("throughline_heap_evictions_total");
         double pausesBefore = grid.everywhere("throughline_heap_pauses_total");
@@ -95,6 +96,7 @@ class FullHeapTest {
     }
 
     @Test
+    @Tag("gate")
     void many_large_gets_at_once_are_answered_or_refused() {
         getAtOnce(kv);
     }
@@ -120,6 +122,7 @@ class FullHeapTest {
     }
 
     @Test
+    @Tag("gate")
     void large_puts_for_a_stopped_shard_are_refused_and_the_other_shard_goes_on() throws Exception {
         List<String> sick = grid.freshKeysOn("shard-2", 450);
         List<String> healthy = grid.freshKeysOn("shard-1", 10);

@@ -43,6 +43,7 @@ class KilledMembersTest {
      */
     @Test
     @Tag("slow")
+    @Tag("gate")
     void a_batch_that_outlives_its_killed_member_does_not_land_after_the_successors_put() throws Exception {
         List<String> inBatchOrder = keysOfFirstMember(3);
         String gathering = inBatchOrder.get(0);
@@ -104,6 +105,7 @@ class KilledMembersTest {
 
     @Test
     @Tag("slow")
+    @Tag("gate")
     void a_grid_whose_members_were_all_killed_serves_again_and_has_fenced_them() {
         String key = grid.freshKey();
         IMap<String, String> kv = grid.client().getMap("kv");

@@ -37,6 +37,7 @@ class OneShardDownTest {
     }
 
     @Test
+    @Tag("gate")
     void a_stopped_shard_delays_its_own_partitions_only() throws Exception {
         medianBesideAStoppedShard(grid.freshKeysOn("shard-1", 30));
     }

@@ -72,6 +72,7 @@ class SplitNetworkTest {
     }
 
     @Test
+    @Tag("gate")
     void two_go_on_without_the_third_which_refuses_and_ends_when_it_hears_that_it_was_replaced() throws Exception {
         grid.split(List.of(Set.of(1, 2), Set.of(3)));
 

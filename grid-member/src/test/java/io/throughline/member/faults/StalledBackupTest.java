@@ -68,6 +68,7 @@ class StalledBackupTest {
 
     /** If even three of these writes waited for the backup timeout, the frozen member would be dropped before the last. */
     @Test
+    @Tag("gate")
     void writes_of_rows_do_not_wait_for_a_frozen_backup_and_other_writes_do() {
         List<String> keys = keysOfOwner(2);
         String key = keys.get(0);
@@ -137,6 +138,7 @@ class StalledBackupTest {
     }
 
     @Test
+    @Tag("gate")
     void a_backup_that_has_missed_writes_serves_no_old_value_after_its_owner_is_killed() {
         Map<String, String> rows = writePastTheFrozenBackup();
 

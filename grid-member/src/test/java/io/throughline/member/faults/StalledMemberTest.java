@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("slow")
+@Tag("gate")
 class StalledMemberTest {
 
     private static final int QUEUED = 300;

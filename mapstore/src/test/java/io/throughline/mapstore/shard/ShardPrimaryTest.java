@@ -67,6 +67,7 @@ class ShardPrimaryTest {
     }
 
     @Test
+    @Tag("gate")
     void a_new_process_learns_of_a_failover_from_the_other_hosts() throws SQLException {
         try (HandMadeServer former = HandMadeServer.start();
                 HandMadeServer promoted = former.standby("promoted");

@@ -28,6 +28,7 @@ import org.postgresql.replication.PGReplicationStream;
 /** Under {@code ANY 1 (*)} every receiver of the WAL can release a commit, but only a physical standby may acknowledge a write. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class ForeignReceiverTest {
 
     private HandMadeServer primary;

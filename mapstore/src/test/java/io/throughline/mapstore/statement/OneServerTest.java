@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 /** A server without standbys, and what its administrator can do to settings and tables that would lose writes in silence. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class OneServerTest {
 
     private HandMadeServer server;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A primary is killed, and puts arrive before a standby is promoted. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class FailoverPauseTest {
 
     private static final String SHARD = "shard-1";

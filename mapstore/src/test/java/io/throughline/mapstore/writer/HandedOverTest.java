@@ -43,6 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class HandedOverTest {
 
     private static final String SHARD = "shard-1";

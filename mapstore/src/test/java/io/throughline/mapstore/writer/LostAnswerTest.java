@@ -48,6 +48,7 @@ class LostAnswerTest {
     }
 
     @Test
+    @Tag("gate")
     void a_statement_that_arrives_after_its_resend_and_newer_puts_changes_nothing() throws Exception {
         onlyTheEpochProtects();
         Held held = shard.proxy.holdToServer();
@@ -59,6 +60,7 @@ class LostAnswerTest {
     }
 
     @Test
+    @Tag("gate")
     void a_put_long_answered_unknown_never_lands_after_newer_ones() throws Exception {
         onlyTheEpochProtects();
         shard.proxy.refuseNew(true);
@@ -78,6 +80,7 @@ class LostAnswerTest {
 
     /** The member reaches its shard no more, so it cannot raise its epoch. */
     @Test
+    @Tag("gate")
     void a_put_that_has_failed_as_unknown_is_rejected_after_its_cutoff() throws Exception {
         Held held = shard.proxy.holdFrom("given up");
         CompletableFuture<Void> put =
@@ -94,6 +97,7 @@ class LostAnswerTest {
     }
 
     @Test
+    @Tag("gate")
     void a_lost_answer_is_unknown_on_a_shard_that_lacks_the_migration() throws Exception {
         shard.close();
         database.execute("shard-1", "DROP TABLE throughline.committed_batch");
@@ -108,6 +112,7 @@ class LostAnswerTest {
     }
 
     @Test
+    @Tag("gate")
     void a_put_that_may_be_on_its_old_shard_is_not_called_refused_by_its_new_one() throws Exception {
         StepwiseMove.enable(
                 database, database.config(database.yaml(database.hosts()) + "maps: {kv: {value-format: text}}"));

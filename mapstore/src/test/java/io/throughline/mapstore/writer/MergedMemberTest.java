@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class MergedMemberTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");

@@ -57,6 +57,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class StalledSendersTest {
 
     private static final String SHARD = "shard-1";

@@ -27,6 +27,7 @@ class BackupPageTest {
     BackupPageTest() throws IOException {}
 
     @Test
+    @Tag("gate")
     void a_shard_is_restored_to_the_moment_before_a_mistake() throws IOException {
         try (Site site = new Site(1)) {
             startGrid(site);

@@ -26,6 +26,7 @@ class PatroniTest {
     PatroniTest() throws IOException {}
 
     @Test
+    @Tag("gate")
     void every_row_comes_back_after_a_switchover_a_lost_primary_and_a_clear() throws IOException {
         try (PatroniShard shard = new PatroniShard()) {
             shard.install();

@@ -42,6 +42,7 @@ class RecordedHistoryTest {
     }
 
     @Test
+    @Tag("gate")
     void a_timeline_that_nothing_vouches_for_is_left_to_the_operator() throws IOException {
         server.run("take_backup; mark a; pgbackrest check; restore_elsewhere mark b; pgbackrest check; lose_all");
 

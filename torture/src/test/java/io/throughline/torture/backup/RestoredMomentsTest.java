@@ -27,6 +27,7 @@ class RestoredMomentsTest {
     }
 
     @Test
+    @Tag("gate")
     void a_moment_that_a_restore_has_undone_gives_its_own_rows() throws IOException {
         assertThat(run("mark a; mark b; restore a")).contains("marks: a.", "The last commit replayed was at 2");
         assertThat(run("mark c; sql 'DROP TABLE marks'; restore b")).contains("marks: ab.");

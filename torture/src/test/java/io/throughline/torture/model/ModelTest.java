@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * (docs/internals/proofs.md). The stories stand in this test's output.
  */
 @Tag("slow")
+@Tag("gate")
 class ModelTest {
 
     private static final int DEPTH = Integer.getInteger("throughline.model.depth", 1);

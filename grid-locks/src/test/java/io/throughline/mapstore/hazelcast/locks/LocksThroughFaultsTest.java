@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class LocksThroughFaultsTest {
 
     private static final String LINE = "  " + LocksMap.DECLARATION + "\n";

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class MapLoadsTest {
 
     private static final int ROWS = 3_000;

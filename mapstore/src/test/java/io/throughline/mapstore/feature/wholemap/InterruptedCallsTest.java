@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Calls on a whole map whose servers or members fail, or fall behind, while they run. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class InterruptedCallsTest {
 
     private static final String SHARD = "shard-1";

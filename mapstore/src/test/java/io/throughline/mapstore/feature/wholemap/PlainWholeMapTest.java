@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class PlainWholeMapTest {
 
     private static final String MAPS = """

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches every interleaving of combined writes (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
+@Tag("gate")
 class CombiningModelTest {
 
     private static final int FEWEST_CALLS = 2;

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Searches every interleaving of beats, releases and joins (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
+@Tag("gate")
 class ExpulsionModelTest {
 
     private static final Set<Property> PROMISES = Set.of(Property.NO_LEASE_WHEN_EXPELLED, Property.MAJORITY_REMAINS);

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches every interleaving of the lease (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
+@Tag("gate")
 class LeaseModelTest {
 
     private static final List<Property> PROMISES = List.of(BOUNDED_STALENESS, READ_YOUR_WRITES);

@@ -26,6 +26,7 @@ class MoveModelTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "DEEP_.*")
+    @Tag("gate")
     void with_all_mechanisms_the_promises_hold(Scenario scenario) {
         Found found = search(new Design(scenario, Set.of()), PROMISES);
 
@@ -41,6 +42,7 @@ class MoveModelTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void without_a_mechanism_a_promise_breaks(Mechanism missing) {
         Found found = search(new Design(missing.scenario, Set.of(missing)), List.of(missing.protects));
 
@@ -49,6 +51,7 @@ class MoveModelTest {
 
     /** A model whose movers got stuck would keep the promises too. */
     @Test
+    @Tag("gate")
     void with_two_movers_the_partition_moves_there_and_back() {
         Found found = search(new Design(Scenario.SECOND_MOVER, Set.of()), List.of(Property.NEVER_MOVED_BACK));
 

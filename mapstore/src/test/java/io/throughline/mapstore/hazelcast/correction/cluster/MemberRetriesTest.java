@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class MemberRetriesTest {
 
     private record Sent(String name, String key, Future<?> answer, List<String> rows) {}

@@ -50,6 +50,7 @@ import org.slf4j.LoggerFactory;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class TolerantIndexTest {
 
     private static final String NUMBER = "10115";

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Interceptors see each value once and in the right form, whether or not its entry is in memory. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("gate")
 class InterceptorsTest {
 
     private EmbeddedGrid grid;

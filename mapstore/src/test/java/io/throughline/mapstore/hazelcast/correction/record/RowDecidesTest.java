@@ -178,6 +178,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void conditions_are_decided_by_a_change_that_commits_during_the_call(Kind kind) throws Exception {
         IMap<String, Object> map = withZeros(kind);
 
@@ -213,6 +214,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void a_call_that_stores_nothing_answers_for_the_row(Kind kind) {
         IMap<String, Object> map = withZeros(kind);
         shop.execute(add(kind, 1));
@@ -229,6 +231,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kv", "expiring", "shared", "plain", "objects"})
+    @Tag("gate")
     void a_write_of_an_entry_in_memory_needs_no_load_and_its_processor_runs_once(String name) {
         Kind kind = name.equals("objects") ? Kind.SHARED : Kind.valueOf(name.toUpperCase(Locale.ROOT));
         IMap<String, Object> map = client.getMap(name);
@@ -247,6 +250,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_processor_that_writes_its_own_key_through_its_map_runs_once() {
         IMap<String, Object> map = withZeros(Kind.KV);
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
@@ -266,6 +270,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void conditions_that_a_processor_calls_on_its_map_are_decided_by_the_row(Kind kind) throws Exception {
         withZeros(kind);
         shop.execute(add(kind, 1));
@@ -295,6 +300,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_processor_runs_again_if_its_own_call_finds_its_entry_outdated() {
         IMap<String, Object> map = withZeros(Kind.KV);
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
@@ -306,6 +312,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void a_time_to_live_that_a_processor_sets_through_its_map_stores_no_old_value(Kind kind) {
         IMap<String, Object> map = withZeros(kind);
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap(kind.map());
@@ -328,6 +335,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_nested_processor_keeps_its_condition_after_a_call_that_stores_nothing() {
         withZeros(Kind.KV);
         IMap<String, Object> inside = grid.ownersOf(key).get(0).getMap("kv");
@@ -382,6 +390,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_replace_does_not_take_a_transient_value_for_the_row() {
         IMap<String, Object> map = client.getMap("texts");
         map.set(key, "0");
@@ -394,6 +403,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_replace_of_cached_text_does_not_revive_an_expired_row() throws Exception {
         IMap<String, Object> map = client.getMap("texts");
         map.set(key, "0");
@@ -404,6 +414,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_later_round_that_fails_does_not_deny_what_is_stored() {
         Kind kind = Kind.ROWS;
         IMap<String, Object> map = withZeros(kind);
@@ -414,6 +425,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_row_is_also_checked_beside_one_that_violates_a_constraint() {
         Kind kind = Kind.ROWS;
         IMap<String, Object> map = withZeros(kind);
@@ -427,6 +439,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ROWS", "KEPT", "EXPIRING"})
+    @Tag("gate")
     void a_query_cache_drops_an_entry_whose_row_a_call_finds_deleted(Kind kind) throws Exception {
         IMap<String, Object> map = client.getMap(kind.map());
         QueryCache<String, Object> cache = map.getQueryCache(key, Predicates.equal("__key", key), true);
@@ -444,6 +457,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_call_on_many_keys_waits_for_room_in_the_queue() {
         IMap<String, Object> map = client.getMap("kept");
         Map<String, Object> zeros = IntStream.range(0, 150).boxed().collect(Collectors.toMap(n -> key + n, n -> "0"));
@@ -452,6 +466,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_write_that_always_loses_its_answer_is_given_up() {
         Kind kind = Kind.RECORDS;
         IMap<String, Object> map = withZeros(kind);
@@ -462,6 +477,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void a_transfer_waits_for_an_open_sql_transaction_and_is_refused_whole(Kind kind) {
         withZeros(kind);
         assertThatThrownBy(() -> racing(
@@ -475,6 +491,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_call_gives_up_on_a_row_that_changes_every_time() {
         IMap<String, Object> map = withZeros(Kind.KEPT);
         meanwhile = any -> shop.execute(add(Kind.KEPT, 1000));
@@ -484,6 +501,7 @@ class RowDecidesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("gate")
     void a_transaction_stores_only_if_its_rows_are_as_it_has_read_them(Kind kind) {
         IMap<String, Object> map = withZeros(kind);
         assertThatThrownBy(() -> inTransaction(kind, both -> {
@@ -536,6 +554,7 @@ class RowDecidesTest {
 
     /** A backup's copy interrupts the partition between the commit's store and its next step, so Hazelcast would repeat the commit. */
     @Test
+    @Tag("gate")
     void a_commit_that_meets_its_own_write_is_not_called_refused() throws Exception {
         key = grid.keysOf(grid.member(0), key).get(0);
         Kind kind = Kind.ROWS;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Found by the torture while primaries were replaced: Hazelcast's own deletes end in a NullPointerException. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
+@Tag("gate")
 class SlowDeleteTest {
 
     private static final String SHARD = "shard-1";

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class WaitingPartitionTest {
 
     private final List<String> removed = new CopyOnWriteArrayList<>();
