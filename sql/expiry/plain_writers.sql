@@ -10,11 +10,5 @@ BEGIN
         value IS NULL
         OR current_setting('throughline.plain', true) IS NOT DISTINCT FROM '"${schema}".entries'
         OR current_setting('throughline.may_write', true) IS DISTINCT FROM 'true') NOT VALID;
-    -- The server's start has ended the sessions by which earlier clients are seen, but their evictions may still be on the way.
-    -- EarlierSessions reads this time.
-    IF EXISTS (SELECT FROM "${schema}".entries) THEN
-        EXECUTE format('COMMENT ON CONSTRAINT writer_needs_semantics_plain ON "${schema}".entries IS %L',
-            'Switched on a server that had started at Unix time ' || ceil(extract(epoch FROM pg_postmaster_start_time())));
-    END IF;
 END
 $$;

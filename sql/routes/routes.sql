@@ -112,8 +112,4 @@ GRANT EXECUTE ON FUNCTION throughline.adopt_routes TO "${member_role}";
 
 -- Every read and write of the members waits behind this statement.
 SET LOCAL lock_timeout = '500ms';
--- A member that follows the routes registers with the nil UUID in fenced_by. Earlier releases leave that column null.
-ALTER TABLE throughline.writer
-    ALTER epoch SET DEFAULT throughline.first_epoch(),
-    DROP CONSTRAINT IF EXISTS upgrade_this_member,
-    ADD CONSTRAINT upgrade_this_member CHECK (fenced OR address = '' OR fenced_by IS NOT NULL);
+ALTER TABLE throughline.writer ALTER epoch SET DEFAULT throughline.first_epoch();

@@ -53,7 +53,7 @@ class MovableShards:
 
     def enable(self) -> None:
         for shard, sql in self.sql.items():
-            sql.execute(_script("routes/routes.sql") + _script("routes/earlier_commands.sql", "kv"))
+            sql.execute(_script("routes/routes.sql"))
             self.set_routes(shard, 1, SOURCE)
             self.end_sessions(shard)
 

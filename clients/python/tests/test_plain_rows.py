@@ -82,7 +82,8 @@ def test_a_client_of_an_earlier_release_cannot_start(release: str, grid: GridUnd
         pytest.skip(f"a shallow clone lacks commit {release}")
     settings = yaml.safe_load(changed_settings(grid))
     file = tmp_path / "throughline.yaml"
-    file.write_text(yaml.safe_dump({"database": settings["database"], "shards": settings["shards"], "maps": {"kv": {"value-format": "text"}}}))
+    own = {"maps": {"kv": {"value-format": "text"}}, "connections": {"start-timeout": "1s"}}
+    file.write_text(yaml.safe_dump({"database": settings["database"], "shards": settings["shards"], **own}))
 
     program = "import sys, throughline; throughline.connect(sys.argv[1], sys.argv[2:]).close()"
     started = subprocess.run(
@@ -93,4 +94,4 @@ def test_a_client_of_an_earlier_release_cannot_start(release: str, grid: GridUnd
         text=True,
         check=False,
     )
-    assert "this grid has plain maps, so it needs Throughline 0.3.0 or later" in started.stderr
+    assert "Throughline 0.2.0 or earlier cannot use this grid. Stop everything, migrate, and start" in started.stderr

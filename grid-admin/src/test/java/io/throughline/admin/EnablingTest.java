@@ -1,8 +1,6 @@
 package io.throughline.admin;
 
-import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
@@ -16,7 +14,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
 import io.throughline.mapstore.migration.RoutesSetup;
-import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -34,7 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EnablingTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final String UPGRADE = "upgrade this program to Throughline 0.3.0";
     private static final String MEMBER_SESSIONS =
             "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'throughline member'";
 
@@ -53,25 +49,13 @@ class EnablingTest {
     }
 
     @Test
-    void earlier_programs_are_named_and_nothing_changes_until_they_are_gone(GridDatabase database) throws Exception {
+    void enabling_is_done_once_and_a_migration_restores_the_members_right(GridDatabase database) {
         GridConfig config = Throughline.migrate(database.settings(), null);
-        database.execute(
-                "shard-2",
-                "INSERT INTO throughline.writer (member, address) VALUES (gen_random_uuid(), 'old:5701'); INSERT INTO throughline.writer_seen SELECT member, 'infinity' FROM throughline.writer");
-        try (Connection client =
-                session(config, database.shards().shard("shard-2").primary(), "throughline client")) {
-            assertThatThrownBy(enable(database)::apply)
-                    .hasMessageContainingAll("members at old:5701", "resilient clients of release 0.2.0");
-            assertThat(client.isValid(60)).isTrue();
-        }
         assertThat(CurrentShards.routes(config)).isEmpty();
 
-        database.execute("shard-2", "UPDATE throughline.writer_seen SET seen_at = now() - interval '1 hour'");
-        await().until(() -> enable(database).obstacles(), List::isEmpty);
         enable(database).apply();
 
-        assertThat(database.query("shard-2", "SELECT fenced FROM throughline.writer"))
-                .containsExactly("t");
+        assertThat(CurrentShards.routes(config)).isPresent();
         assertThat(enable(database).steps()).isEmpty();
 
         // A new role of the members lacks this right too.
@@ -81,67 +65,6 @@ class EnablingTest {
                         "shard-2",
                         "SELECT has_function_privilege('throughline', 'throughline.adopt_routes(uuid)', 'EXECUTE')"))
                 .containsExactly("t");
-    }
-
-    /** The queries are those of the exports of 0.1.0 and 0.2.0. */
-    @Test
-    void earlier_commands_cannot_read_a_map_whatever_their_file_says(GridDatabase database) throws Exception {
-        String yaml = database.yaml(database.hosts()) + "maps: {kv: {value-format: text}%s}\n";
-        GridConfig config = database.config(yaml.formatted(""));
-        SchemaMigration.migrate(config);
-        Node primary = database.shards().shard("shard-1").primary();
-        try (Connection connection = session(config, primary, "throughline grid");
-                Statement command = connection.createStatement()) {
-            command.execute("RESET throughline.follows_routes");
-            String rows = "SELECT key, value FROM kv.entries WHERE value IS NOT NULL ORDER BY key";
-            command.execute(rows);
-
-            enable(database).apply();
-            assertThatThrownBy(() -> command.execute(rows)).hasMessageContaining(UPGRADE);
-            SchemaMigration.migrate(database.config(yaml.formatted(", later: {value-format: text}")));
-            assertThatThrownBy(() -> command.execute(rows.replace("kv", "later")))
-                    .hasMessageContaining(UPGRADE);
-
-            command.execute("SET application_name = proxy");
-            command.execute(rows);
-            for (String query : List.of(
-                    "SELECT key FROM kv.entries TABLESAMPLE SYSTEM (100.0) ORDER BY key",
-                    "COPY (" + rows + ") TO STDOUT (FORMAT binary)")) {
-                assertThatThrownBy(() -> command.execute(query)).hasMessageContaining(UPGRADE);
-            }
-        }
-    }
-
-    @Test
-    void an_earlier_client_gets_the_reason_even_if_a_proxy_has_hidden_its_session(GridDatabase database)
-            throws Exception {
-        GridConfig config = Throughline.migrate(database.settings(), null);
-        String read = "SELECT value FROM kv.entries WHERE key = 'a'";
-        String common = "SET lock_timeout = '100ms'; SET client_min_messages = warning; ";
-        try (Connection ofOtherRole = database.connect("shard-1");
-                Statement earlier = ofOtherRole.createStatement()) {
-            earlier.execute(common + """
-                    SET application_name = proxy; SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 1;
-                    SET tcp_keepalives_count = 5; SET tcp_user_timeout = 10000""");
-            earlier.execute("PREPARE get AS " + read + "; EXECUTE get");
-
-            enable(database).apply();
-            assertThatThrownBy(() -> earlier.execute("EXECUTE get")).hasMessageContaining(UPGRADE);
-        }
-        // A starting client shows these names if they differ from those in its file.
-        assertThat(database.query("shard-1", "SELECT shard FROM throughline.shard_map"))
-                .anyMatch(name -> name.contains(UPGRADE));
-
-        try (Connection current =
-                        session(config, database.shards().shard("shard-1").primary(), "proxy");
-                Connection otherProgram = database.connect("shard-1")) {
-            for (Connection welcome : List.of(current, otherProgram)) {
-                try (Statement statement = welcome.createStatement()) {
-                    statement.execute(common + "SET application_name = proxy");
-                    assertThat(statement.execute(read)).isTrue();
-                }
-            }
-        }
     }
 
     @Test

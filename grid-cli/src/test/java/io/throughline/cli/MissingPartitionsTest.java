@@ -112,7 +112,6 @@ class MissingPartitionsTest {
                     .contains(WAY_OUT);
             assertThat(Inspection.ofServers(config).findings().toString()).contains(WAY_OUT);
             assertThatThrownBy(() -> mover(config).planDrain("two")).hasMessageContaining(WAY_OUT);
-            assertEarlierReleasesAreRefused();
 
             importLines(
                     "kv",
@@ -139,7 +138,6 @@ class MissingPartitionsTest {
                     SELECT string_agg(concat_ws(' ', max_idle_ms, expires_at > now() + interval '29 days'), ', ' ORDER BY expires_at)
                     FROM plain.entries""")).isEqualTo("600000 f, 3600000 f, 0 t, 0"));
             assertThat(grid("status").out()).doesNotContain(WAY_OUT);
-            registerAsEarlierMember();
         } finally {
             member.getLifecycleService().terminate();
         }
@@ -151,19 +149,6 @@ class MissingPartitionsTest {
 
     private static void assertRefused(ThrowingCallable... calls) {
         assertThat(calls).allSatisfy(call -> assertThatThrownBy(call).hasMessageContainingAll("REFUSED", WAY_OUT));
-    }
-
-    private void assertEarlierReleasesAreRefused() {
-        assertThatThrownBy(this::registerAsEarlierMember).hasStackTraceContaining("Upgrade this program");
-        assertThatThrownBy(() -> second.execute(DATABASE, """
-                INSERT INTO throughline.move (source, receiver, partitions, rows_expected)
-                VALUES ('two', 'one', throughline.missing_partitions(), 0)""")).hasStackTraceContaining("Upgrade this program");
-    }
-
-    private void registerAsEarlierMember() {
-        second.execute(DATABASE, """
-                INSERT INTO throughline.writer (member, address, fenced_by)
-                VALUES (gen_random_uuid(), 'earlier', '00000000-0000-0000-0000-000000000000')""");
     }
 
     private GridConfig restoredGrid() throws IOException {

@@ -90,11 +90,6 @@ public enum ErrorCode {
     ROW_CHANGED,
     /** The map's table is missing or does not fit, or a role lacks rights on it. The map comes back by itself when you correct that. */
     MAP_OUT_OF_SERVICE,
-    /**
-     * An {@code evict} on a plain map may come from a resilient client of release 0.2.0 or earlier, which does not mean to delete the
-     * row. Upgrade that client, and use {@code delete} until then.
-     */
-    EARLIER_CLIENT,
     /** The login failed, the user lacks a right, or Management Center may not write. The member's log has the cause of a failed login. */
     ACCESS_DENIED
 }

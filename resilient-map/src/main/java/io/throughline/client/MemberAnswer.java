@@ -86,7 +86,6 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
                     EXPIRY_UNSUPPORTED,
                     MAP_INTERCEPTED,
                     ROW_CHANGED,
-                    EARLIER_CLIENT,
                     ACCESS_DENIED,
                     CLIENT_CLOSED -> refused ? Kind.REFUSED : Kind.ASK_THE_SHARD;
             case DATABASE_REFUSED, OVERLOADED, SHARD_UNAVAILABLE, NOT_REPLICATED, MAP_OUT_OF_SERVICE ->

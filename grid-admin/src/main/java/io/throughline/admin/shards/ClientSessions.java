@@ -14,7 +14,6 @@ import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Pause;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
-import io.throughline.mapstore.shard.EarlierSessions;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,11 +33,11 @@ record ClientSessions(
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     // Every role sees these columns of every session. PgBouncer can append the client's address to the name.
-    // Another proxy may replace the name, and earlier releases take no lock.
+    // Another proxy may replace the name, and a session on a standby takes no lock.
     // So every session of the members' role with an unknown name counts too.
     private static final String CLIENTS =
             " FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
-                    + " AND (application_name ~ '^throughline (resilient )?client( - |$)' OR usename = ? AND application_name !~ '^throughline '"
+                    + " AND (application_name ~ '^throughline resilient client( - |$)' OR usename = ? AND application_name !~ '^throughline '"
                     + " OR pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND (classid, objid, objsubid) = ("
                     + RoutesTable.CLIENT_LOCK + ", 2)))";
     private static final String LISTED = CLIENTS + " AND pid = ANY (string_to_array(?, ',')::integer[])";
@@ -48,11 +47,6 @@ record ClientSessions(
     List<String> obstacles() {
         List<String> obstacles = new ArrayList<>();
         try (Connection connection = connectToEnd()) {
-            String earlier = EarlierSessions.on(connection).addresses();
-            if (earlier != null) {
-                obstacles.add(where() + "resilient clients of release 0.2.0 or earlier are connected (" + earlier
-                        + " in pg_stat_activity). Upgrade or stop them first.");
-            }
             List<String> users = Queries.column(connection, OUT_OF_REACH, memberRole());
             if (!users.isEmpty()) {
                 String role = TableShape.quoted(connection.getMetaData().getUserName());

@@ -24,19 +24,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Gives a running grid its routes (docs/internals/moves.md). Earlier releases would write to the old shard, so {@code shards enable} keeps
- * them out in these ways:
- *
- * <ul>
- *   <li>The constraint {@code upgrade_this_member} rejects the writer row of an earlier member.
- *   <li>The shard's name in {@code throughline.grid} gets the suffix "(upgrade this program)". Members and resilient clients compare that
- *       name.
- *   <li>{@code throughline.shard_map} gets a row with that text in place of a shard's name. An earlier Python client then refuses to start.
- *   <li>The sessions of resilient clients are terminated, because those compare the name only when they connect. They are found by their
- *       {@code application_name}, by the members' role, or by an advisory lock that clients share since 0.3.0.
- *   <li>Each map's table refuses earlier commands, and earlier clients that were overlooked (sql/routes/earlier_commands.sql).
- *   <li>throughline.yaml gets {@code resharding: true}, which earlier commands refuse as an unknown key.
- * </ul>
+ * Gives a running grid its routes (docs/internals/moves.md). It then ends the sessions of resilient clients, because those look for routes
+ * only when they connect.
  *
  * <p>Every step can be repeated. Not thread-safe.
  */
@@ -52,15 +41,6 @@ public final class Enabling {
 
     private static final Set<String> LOCKED = Set.of("55P03", "40P01");
 
-    private static final String EARLIER = "NOT fenced AND address <> '' AND fenced_by IS NULL";
-    private static final String ALIVE =
-            "member IN (SELECT member FROM throughline.writer_seen WHERE seen_at > now() - interval '1 minute')";
-    private static final String EARLIER_MEMBERS =
-            "SELECT address FROM throughline.writer WHERE " + EARLIER + " AND " + ALIVE;
-    private static final String FENCE_THE_DEAD =
-            "UPDATE throughline.writer SET fenced = true, fenced_by = member, fenced_at = now() WHERE " + EARLIER
-                    + " AND NOT " + ALIVE;
-
     private final OwnedGrid grid;
     private final List<ClientSessions> servers;
 
@@ -75,20 +55,12 @@ public final class Enabling {
     public List<String> steps() {
         return List.of(
                 "Store the routes on " + String.join(", ", grid.config().shardNames())
-                        + ". Each shard pauses for a moment.",
-                "From now on, refuse the members and resilient clients of release 0.2.0 or earlier, and their commands that read the shards, such as export. This cannot be undone.",
+                        + ". Each shard pauses for a moment. This cannot be undone.",
                 "End the sessions of resilient clients, and of unknown programs with the members' role, on all servers. The clients reconnect by themselves.");
     }
 
     public List<String> obstacles(boolean subscribersReady) {
         List<String> obstacles = new ArrayList<>();
-        List<String> members =
-                grid.collect("looking for earlier members", owner -> Queries.column(owner, EARLIER_MEMBERS));
-        if (!members.isEmpty()) {
-            obstacles.add(
-                    "The members at " + String.join(", ", members)
-                            + " run an earlier release. Upgrade or stop them first. A member that was killed counts for one more minute.");
-        }
         servers.forEach(server -> obstacles.addAll(server.obstacles()));
         for (String shard : grid.config().shardNames()) {
             grid.sessions().run(shard, "looking at the schema", owner -> {
@@ -135,7 +107,6 @@ public final class Enabling {
     }
 
     private void install(Connection owner, String shard, Placement first) throws SQLException {
-        Queries.execute(owner, FENCE_THE_DEAD);
         Deadline end = Deadline.after(PATIENCE);
         while (true) {
             try {
@@ -146,13 +117,7 @@ public final class Enabling {
                 return;
             } catch (SQLException e) {
                 if (!LOCKED.contains(String.valueOf(e.getSQLState()))) {
-                    throw new StartRefusedException(
-                            shard + ": "
-                                    + ("23514".equals(e.getSQLState())
-                                            ? "a member of an earlier release has just started"
-                                            : SqlReason.of(e))
-                                    + ". " + AGAIN,
-                            e);
+                    throw new StartRefusedException(shard + ": " + SqlReason.of(e) + ". " + AGAIN, e);
                 }
                 owner.rollback();
                 if (end.hasPassed() || !Pause.of(BETWEEN_TRIES)) {

@@ -140,7 +140,6 @@ public final class RestoredShard {
         RoutesSetup.install(owner, config, shard, newest);
         if (!missing.isEmpty()) {
             store(owner, missing);
-            Queries.execute(owner, SqlFiles.script("routes/missing_guards.sql", Map.of()));
         }
         for (String statement : Queries.column(owner, END_OLD_MOVE)) {
             Queries.execute(owner, statement);

@@ -20,16 +20,9 @@ import java.util.Set;
  */
 public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) {
 
-    /** The name in a row that is no shard. It keeps earlier releases from starting, and they show it in their error. */
-    public static final String PLAIN_NOTICE = "(this grid has plain maps, so it needs Throughline 0.3.0 or later)";
-
-    /** As {@link #PLAIN_NOTICE}, after {@code shards enable}. */
-    public static final String MOVES_NOTICE =
-            "(upgrade this program to Throughline 0.3.0 or later, because the rows of this grid can move between shards)";
-
+    /** Shards that 0.3.0 to 0.6.0 have changed can have rows whose name is a notice in parentheses. Those rows are no shards. */
     private static final String QUERY =
-            "SELECT shard, partition_count, partitions FROM throughline.shard_map WHERE shard NOT IN ('" + PLAIN_NOTICE
-                    + "', '" + MOVES_NOTICE + "') ORDER BY shard COLLATE \"C\"";
+            "SELECT shard, partition_count, partitions FROM throughline.shard_map WHERE shard NOT LIKE '(%' ORDER BY shard COLLATE \"C\"";
 
     /** @throws SQLException also if the table does not give each partition to exactly one shard */
     public static Routes read(Connection connection, GridConfig config) throws SQLException {
@@ -62,10 +55,5 @@ public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) 
         Set<String> shards = new HashSet<>(shardsOfUserTables.values());
         shards.add(shardMap.shardOf(partition));
         return shards;
-    }
-
-    public static boolean hasPlainNotice(Connection connection) throws SQLException {
-        return Queries.plain(connection, "SELECT FROM throughline.shard_map WHERE shard = '" + PLAIN_NOTICE + "'")
-                .hasRows();
     }
 }

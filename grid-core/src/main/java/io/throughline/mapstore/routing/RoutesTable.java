@@ -23,7 +23,7 @@ public final class RoutesTable {
     /** The SQLState with which a shard rejects a partition that it does not serve. Nothing is stored. */
     public static final String NOT_SERVED = "55TL1";
 
-    /** Follows the name in {@code throughline.grid} after {@code shards enable}. Earlier releases refuse that name, and show it. */
+    /** Follows the name in {@code throughline.grid} after {@code shards enable}. It tells a resilient client to read the routes. */
     public static final String UPGRADE_NOTICE = " (upgrade this program)";
 
     /**

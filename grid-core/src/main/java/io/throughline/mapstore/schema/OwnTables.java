@@ -23,9 +23,6 @@ public record OwnTables(GridConfig config, boolean migrationFollows) {
         List<String> reasons = check(
                 connection,
                 config.createdTables().stream().map(ExpectedTables::of).toList());
-        if (reasons.isEmpty() && !migrationFollows) {
-            new PlainNotice(config).fault(connection).ifPresent(reasons::add);
-        }
         StrandedRows stranded = StrandedRows.on(connection, config);
         stranded.warnings().forEach(warnings);
         reasons.addAll(stranded.refusals());

@@ -3,7 +3,6 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.shard.EarlierSessions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an existing table from being switched to {@code entry-ttl: row} or {@code semantics: plain} while members run. They would drop the
- * times to live that they are given, and would read expired rows as entries. No table becomes plain while a resilient client of an
- * earlier release is connected.
+ * times to live that they are given, and would read expired rows as entries.
  */
 public record TableSwitch(GridConfig config) {
 
@@ -61,12 +59,6 @@ public record TableSwitch(GridConfig config) {
         if (members != null) {
             reasons.add(wanted + ", but its table cannot be switched while members run without that setting (" + members
                     + "). Stop all members, and try again. A member that was killed counts for 10 more seconds ("
-                    + setting.page() + ")");
-        }
-        String clients = map.isPlain() ? EarlierSessions.on(connection).addresses() : null;
-        if (clients != null) {
-            reasons.add(wanted + ", but resilient clients of release 0.2.0 or earlier are connected (" + clients
-                    + " in pg_stat_activity), whose evictions would delete rows. Stop or upgrade them, and try again ("
                     + setting.page() + ")");
         }
     }

@@ -28,7 +28,7 @@ public final class SessionSettings {
      *   <li>Backslashes in our SQL and nulls in array parameters must keep their meaning, and the catalog's text is compared with ours.
      *   <li>A row of a user's table must be the same document in every process, so floats are not rounded and bytes are not escaped.
      *       DateStyle keeps its order of day and month.
-     *   <li>Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
+     *   <li>Without follows_routes, sql/shard/V13__version_check.sql would take the session for one of an earlier release.
      * </ul>
      */
     private static final String FIXED = """

@@ -14,7 +14,6 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.feature.caches.EndlessCaches;
 import io.throughline.mapstore.feature.combining.Combining;
-import io.throughline.mapstore.feature.earlier.EarlierClients;
 import io.throughline.mapstore.feature.excuses.ExcusedBackups;
 import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
@@ -110,7 +109,6 @@ public final class MemberStores implements AutoCloseable {
                 new ReadableObjects(member),
                 new RowExpiry(core),
                 new ExcusedBackups(core),
-                new EarlierClients(core),
                 new Refreshing(member),
                 new Combining(core),
                 caches,

@@ -3,7 +3,6 @@ package io.throughline.mapstore.migration;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.GridTables;
-import io.throughline.mapstore.schema.PlainNotice;
 import io.throughline.mapstore.schema.SqlFiles;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.TableScript;
@@ -13,7 +12,6 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -72,17 +70,6 @@ final class SchemaHistory {
             }
         } catch (SQLException e) {
             throw refused(schema, SqlReason.of(e), e);
-        }
-    }
-
-    void update(PlainNotice notice) {
-        try (Connection connection = owner.getConnection()) {
-            Optional<String> change = notice.change(connection);
-            if (change.isPresent()) {
-                run(connection, change.get());
-            }
-        } catch (SQLException e) {
-            throw refused(GridTables.SCHEMA, SqlReason.of(e), e);
         }
     }
 
@@ -189,22 +176,25 @@ final class SchemaHistory {
     }
 
     private StartRefusedException refused(String schema, String reason, Exception cause) {
-        String wayOut = metLock(cause)
-                ? "Another session, such as pg_dump, has locked a table there; start again when it has ended"
-                : "That role must own the database, and role " + memberRole + " must exist";
+        String wayOut = switch (stateOf(cause)) {
+            case "55P03" ->
+                ". Another session, such as pg_dump, has locked a table there; start again when it has ended";
+            case "TL002" -> ""; // The check of versions names its own way out.
+            default -> ". That role must own the database, and role " + memberRole + " must exist";
+        };
         return new StartRefusedException(
                 "Throughline may not start here:\n  " + shard + ": schema " + schema
-                        + " can't be brought up to date as role " + ownerRole + ": " + reason + ". " + wayOut,
+                        + " can't be brought up to date as role " + ownerRole + ": " + reason + wayOut,
                 cause);
     }
 
-    private static boolean metLock(Throwable failure) {
+    private static String stateOf(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException sql && "55P03".equals(sql.getSQLState())) {
-                return true;
+            if (cause instanceof SQLException sql && sql.getSQLState() != null) {
+                return sql.getSQLState();
             }
         }
-        return false;
+        return "";
     }
 
     // The placeholder stands between double quotes.

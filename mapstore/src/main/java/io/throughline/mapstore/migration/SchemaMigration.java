@@ -16,7 +16,6 @@ import io.throughline.mapstore.schema.GridAgreement;
 import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.GroupGrants;
-import io.throughline.mapstore.schema.PlainNotice;
 import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.ShardIdentity;
 import io.throughline.mapstore.schema.ShardSessions;
@@ -320,7 +319,6 @@ public final class SchemaMigration {
         } else {
             history.migrateGrid();
         }
-        history.update(new PlainNotice(config));
         for (GridMapConfig map : config.createdTables()) {
             history.migrateMap(Tables.of(map));
         }

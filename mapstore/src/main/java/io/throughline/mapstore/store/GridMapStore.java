@@ -150,16 +150,6 @@ public final class GridMapStore
     }
 
     @Override
-    public void checkEviction(Object key, int partition) {
-        try {
-            RowAddress row = map().address(Verb.REMOVE, key, partition);
-            map().features().forEach(feature -> feature.checkEviction(row));
-        } catch (ThroughlineException e) {
-            throw refusals().answer(e);
-        }
-    }
-
-    @Override
     public boolean takesRecords() {
         MapWiring wired = map;
         return wired != null && wired.table().config().hasRecords();

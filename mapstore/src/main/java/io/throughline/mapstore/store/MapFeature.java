@@ -21,9 +21,6 @@ public interface MapFeature {
     /** Checks a value that is about to be stored, or was just loaded. It may throw a {@code RefusedException}. */
     default void check(Verb verb, RowAddress row, Object value) {}
 
-    /** Checks a client's evict that is about to delete a row. It may throw a {@code RefusedException}. It alone may block, on the store pool. */
-    default void checkEviction(RowAddress row) {}
-
     /** Called before a write is queued for its shard. */
     default void storeBegins(RowAddress row) {}
 

@@ -25,8 +25,8 @@ final class WriterSql {
     private static final String SHORT_LOCK_WAIT = "BEGIN; SET LOCAL lock_timeout = '2s';\n";
 
     /**
-     * The nil UUID says that this member follows the routes, which sql/routes/routes.sql demands. It needs no new column. The setting is
-     * for sql/routes/missing_guards.sql.
+     * The nil UUID tells this member from one of 0.2.0 (sql/shard/V13__version_check.sql). The setting is for a trigger that 0.5.0 and
+     * 0.6.0 have left on restored shards.
      */
     private static final String REGISTER = SHORT_LOCK_WAIT + """
             SET LOCAL throughline.refuses_missing = on;

@@ -3,19 +3,13 @@ package io.throughline.mapstore.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.Sending;
-import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.migration.SchemaMigration;
-import io.throughline.mapstore.shard.EarlierSessions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -36,7 +30,6 @@ class PlainSwitchTest {
     private static final String PLAIN = "semantics: plain";
     private static final String CACHE = "semantics: cache";
     private static final String ROW_TTL = "entry-ttl: row";
-    private static final String NOTICES = "SELECT count(*) FROM throughline.shard_map WHERE partitions = '{}'";
 
     private GridDatabase database;
 
@@ -62,12 +55,6 @@ class PlainSwitchTest {
         client.map("notes", String.class).put("key", value).run(null, new Sending(Duration.ofMinutes(1)));
     }
 
-    private Connection earlierClient(String shard) throws SQLException {
-        Connection session = database.connect(shard);
-        session.setClientInfo("ApplicationName", "throughline client");
-        return session;
-    }
-
     /** Returns what doctor reports about the tables. */
     private String diagnosis(String setting) throws SQLException {
         try (Connection connection = database.connect("shard-2")) {
@@ -84,11 +71,10 @@ class PlainSwitchTest {
         assertThatThrownBy(() -> SchemaMigration.migrate(config(PLAIN)))
                 .hasMessageContainingAll("maps.notes has semantics: plain", reason);
         assertThat(diagnosis(PLAIN)).contains(reason);
-        assertThat(database.sum(NOTICES)).isZero();
     }
 
     @Test
-    void a_switch_waits_for_members_and_earlier_clients() throws SQLException {
+    void a_switch_waits_for_members() throws SQLException {
         SchemaMigration.migrate(config(ROW_TTL));
         database.execute("shard-2", """
                 WITH running AS (INSERT INTO throughline.writer (member, address) VALUES (gen_random_uuid(), 'there:5701') RETURNING member)
@@ -96,10 +82,6 @@ class PlainSwitchTest {
         assertNoSwitch("Stop all members");
         database.execute("shard-2", "DELETE FROM throughline.writer_seen");
         assertThat(diagnosis(PLAIN)).isEmpty();
-        Connection earlier = earlierClient("shard-2");
-        try (earlier) {
-            assertNoSwitch("0.2.0 or earlier are connected");
-        }
     }
 
     @ParameterizedTest
@@ -116,48 +98,15 @@ class PlainSwitchTest {
         assertRefused(before, "its map lacks semantics: plain");
         assertThat(diagnosis(before)).contains("its map lacks semantics: plain");
         assertThatThrownBy(() -> SchemaMigration.migrate(config(before))).hasMessageContaining("switch the table back");
-        assertThat(database.sum(NOTICES)).isEqualTo(2);
-        for (String shard : database.hosts().keySet()) {
-            try (Connection connection = database.connect(shard)) {
-                assertThat(EarlierSessions.on(connection).sinceRestartForSwitch() != null)
-                        .isEqualTo(Queries.holds(connection, "SELECT EXISTS (SELECT FROM notes.entries)"));
-            }
-        }
 
         String page = Files.readString(Path.of("..", SwitchedSetting.PLAIN.page()));
         String wayBack = page.substring(page.indexOf("BEGIN;"), page.indexOf("COMMIT;")) + "COMMIT";
         database.hosts().keySet().forEach(shard -> database.execute(shard, wayBack));
         SchemaMigration.migrate(config(CACHE));
-        assertThat(database.sum(NOTICES)).isZero();
         assertThat(database.sum("SELECT count(*) FROM notes.entries WHERE value = 'kept'"))
                 .isOne();
         try (DirectGrid client = open(CACHE)) {
             put(client, "again");
         }
-    }
-
-    @Test
-    void no_client_evicts_a_row_while_an_earlier_client_is_connected() throws SQLException {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, usual -> yaml(PLAIN))) {
-            HazelcastInstance client = grid.newClient();
-            Connection earlier = earlierClient("shard-1");
-            try (earlier) {
-                IMap<String, String> map = client.getMap("notes");
-                for (String shard : database.hosts().keySet()) {
-                    String key = grid.keyOn(grid.member(0), shard);
-                    map.set(key, "kept");
-                    assertThatThrownBy(() -> map.evict(key))
-                            .hasMessageContainingAll("[REFUSED EARLIER_CLIENT]", "connected to shard-1");
-                    Evictor.of(client).evict("notes", key).join();
-                    assertThat(map.get(key)).isEqualTo("kept");
-                    assertThat(grid.member(0).getMap("notes").evict(key)).isTrue();
-                }
-            } finally {
-                client.shutdown();
-            }
-        }
-        database.execute("shard-2", "DELETE FROM throughline.shard_map WHERE partitions = '{}'");
-        assertThatThrownBy(() -> SchemaCheck.verify(config(PLAIN)))
-                .hasMessageContaining("shard-2: throughline.shard_map lacks the row");
     }
 }

@@ -62,7 +62,7 @@ final class DirectShard implements AutoCloseable {
         this.rights = rights;
         this.config = config;
         this.guard = CommitGuard.of(config);
-        // EarlierSessions relies on a name that differs from that of earlier releases.
+        // The shard takes the name "throughline client" for one of 0.2.0 (sql/shard/V13__version_check.sql).
         ShardConnections connections = new ShardConnections(
                 config.database().name(),
                 config.database().credentials(),

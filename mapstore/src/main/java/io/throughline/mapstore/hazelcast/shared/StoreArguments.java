@@ -73,9 +73,6 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Tells whether the map has {@code semantics: plain}. */
         boolean isPlain();
 
-        /** Refuses if a client's evict must not delete this key's row now. It waits for the shard. */
-        void checkEviction(Object key, int partition);
-
         /** Returns the fields of values that queries compare by the types of their columns. */
         List<Column> typedColumns();
 

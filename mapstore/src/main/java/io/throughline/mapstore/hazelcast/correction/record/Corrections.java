@@ -78,7 +78,7 @@ final class Corrections {
         }
         if (operation instanceof DeleteOperation || operation instanceof EvictOperation) {
             // Hazelcast tells the backups only if the owner had the entry.
-            Route copies = copying(state, end -> List.of(end.getKey()), EvictionCheck.of(state));
+            Route copies = copying(state, end -> List.of(end.getKey()), step -> step);
             if (operation instanceof EvictOperation) {
                 return copies;
             }
