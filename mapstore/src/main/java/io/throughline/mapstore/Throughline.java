@@ -332,10 +332,7 @@ public final class Throughline implements AutoCloseable {
         return attached().wire(map);
     }
 
-    /**
-     * Returns the grid of a member, also of one that Hazelcast's own code has started. Without a {@link ThroughlineListener}, such a member
-     * has no grid until its first map is used.
-     */
+    /** Returns the grid of a member, also of one that Hazelcast's own code has started with the {@link ThroughlineListener}. */
     public static Optional<Throughline> of(HazelcastInstance member) {
         return Optional.ofNullable((Throughline) member.getUserContext().get(USER_CONTEXT_KEY));
     }

@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties a grid to its member's life. {@link Throughline#join} adds it by itself; a stock member names it under {@code
- * listeners:} in hazelcast.yaml, and sets the system property {@value #CONFIG_PROPERTY}: then everything is checked
- * when the member starts, and it refuses to start where the map store alone could only refuse the first operation.
+ * Ties a grid to its member's life. {@link Throughline#join} adds it by itself; a stock member must name it under {@code
+ * listeners:} in hazelcast.yaml, and set the system property {@value #CONFIG_PROPERTY}. The listener checks and patches the member
+ * before it joins a cluster.
  */
 public final class ThroughlineListener implements LifecycleListener, HazelcastInstanceAware {
 
-    /** Where throughline.yaml is: the map store's property, and the system property of the same name. */
+    /** The property that says where throughline.yaml is. */
     public static final String CONFIG_PROPERTY = "throughline.config";
 
     private @Nullable HazelcastInstance hazelcast;
@@ -47,34 +47,28 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
         }
     }
 
-    /** Hazelcast sends no SHUTDOWN after a failed start. */
+    /** {@link Throughline#join} has opened the grid already. Hazelcast sends no SHUTDOWN after a failed start. */
     private static void start(HazelcastInstance instance) {
         try {
-            openOnce(instance, System.getProperty(CONFIG_PROPERTY));
+            Throughline grid = (Throughline)
+                    instance.getUserContext().computeIfAbsent(Throughline.USER_CONTEXT_KEY, key -> open(instance));
+            grid.attachOnce(instance);
         } catch (StartRefusedException refusal) {
             close(instance);
             throw refusal;
-        }
-    }
-
-    /** The grid of this member; opened and checked by whoever needs it first. */
-    static Throughline openOnce(HazelcastInstance instance, @Nullable String configFile) {
-        try {
-            Throughline grid = (Throughline) instance.getUserContext()
-                    .computeIfAbsent(Throughline.USER_CONTEXT_KEY, key -> open(instance, configFile));
-            grid.attachOnce(instance);
-            return grid;
         } catch (LinkageError e) {
+            close(instance);
             HazelcastBuild.check(e);
             throw e;
         }
     }
 
-    private static Throughline open(HazelcastInstance instance, @Nullable String configFile) {
+    private static Throughline open(HazelcastInstance instance) {
+        String configFile = System.getProperty(CONFIG_PROPERTY);
         if (configFile == null) {
-            throw new StartRefusedException("the Throughline map store needs to know its configuration: set the map"
-                    + " store's property or the system property " + CONFIG_PROPERTY
-                    + " to the path of throughline.yaml");
+            throw new StartRefusedException(
+                    "the ThroughlineListener does not know where throughline.yaml is. Set the system property "
+                            + CONFIG_PROPERTY + " to the path of that file");
         }
         Throughline grid = Throughline.open(Path.of(configFile));
         try {
@@ -90,14 +84,7 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
             grid.close();
             throw e;
         }
-        closeAtShutdownOf(instance);
         return grid;
-    }
-
-    private static void closeAtShutdownOf(HazelcastInstance instance) {
-        ThroughlineListener listener = new ThroughlineListener();
-        listener.setHazelcastInstance(instance);
-        instance.getLifecycleService().addLifecycleListener(listener);
     }
 
     private static void close(HazelcastInstance instance) {

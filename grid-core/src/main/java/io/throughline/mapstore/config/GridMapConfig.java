@@ -1,8 +1,6 @@
 package io.throughline.mapstore.config;
 
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -182,20 +180,5 @@ public record GridMapConfig(
 
     public boolean hasSerializedKeys() {
         return keyFormat == KeyFormat.ANY;
-    }
-
-    /** Returns the patches without which this map would give wrong answers, each with a phrase for the setting that needs it. */
-    public Map<Patch, String> requiredPatches() {
-        Map<Patch, String> required = new EnumMap<>(Patch.class);
-        if (rowsExpire()) {
-            required.put(Patch.ROW_EXPIRY, isPlain() ? "has semantics: plain" : "has entry-ttl: row");
-        }
-        if (hasUserTable()) {
-            required.put(Patch.USER_TABLES, "names a table");
-        }
-        if (isWatched()) {
-            required.put(Patch.CHANGE_FEED, "has outside-writes: seen-at-once");
-        }
-        return required;
     }
 }

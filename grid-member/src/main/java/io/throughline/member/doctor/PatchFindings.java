@@ -42,19 +42,13 @@ final class PatchFindings {
     }
 
     private static Finding ofSilent(Member member, String subject) {
-        if (member.isLiteMember() || PatchAttributes.wasPrepared(member)) {
-            return new Finding(
-                            Level.FINE,
-                            subject,
-                            CHECK,
-                            "they were not checked, because it runs an earlier release or owns no partitions")
-                    .withoutCheckOf(UNCHECKED);
-        }
-        return new Finding(
-                Level.BREAKS_PROMISE,
-                subject,
-                CHECK,
-                "it joined without Throughline's corrections of Hazelcast. Add the ThroughlineListener to its hazelcast.yaml"
-                        + " (docs/guides/embedded.md#a-stock-member), or upgrade it if it runs the first release");
+        return member.isLiteMember()
+                ? new Finding(
+                        Level.FINE, subject, CHECK, "it is a lite member without Throughline, and owns no partitions")
+                : new Finding(
+                        Level.BREAKS_PROMISE,
+                        subject,
+                        CHECK,
+                        "it runs without Throughline. Stop it, or give it another cluster-name");
     }
 }

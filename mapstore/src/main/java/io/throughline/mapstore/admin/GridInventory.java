@@ -68,8 +68,8 @@ public final class GridInventory {
             } else if (!member.isLiteMember()) {
                 answers.put(
                         member,
-                        CompletableFuture.failedFuture(new UnsupportedOperationException(
-                                "it runs an earlier release, or lacks the ThroughlineListener")));
+                        CompletableFuture.failedFuture(
+                                new UnsupportedOperationException("it runs without Throughline")));
             }
         }
         return answers;

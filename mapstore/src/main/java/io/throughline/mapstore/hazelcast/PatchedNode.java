@@ -5,7 +5,6 @@ import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.CPSubsystem;
-import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.DefaultNodeContext;
 import com.hazelcast.instance.impl.DefaultNodeExtension;
@@ -74,7 +73,7 @@ public final class PatchedNode extends DefaultNodeContext {
         this.switchedOff = Set.copyOf(switchedOff);
     }
 
-    /** Replaces {@code Hazelcast.newHazelcastInstance}. An Enterprise member keeps its own network, which may be encrypted. */
+    /** Replaces {@code Hazelcast.newHazelcastInstance}. */
     public static HazelcastInstance start(Config config, Set<Patch> switchedOff) {
         return start(config, switchedOff, null);
     }
@@ -88,9 +87,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
     @Override
     public NodeExtension createNodeExtension(Node node) {
-        return BuildInfoProvider.getBuildInfo().isEnterprise()
-                ? super.createNodeExtension(node)
-                : new Network(node, new PatchStates(switchedOff), transport);
+        return new Network(node, new PatchStates(switchedOff), transport);
     }
 
     /** To be called some times a second. A stock member has nothing to check. */

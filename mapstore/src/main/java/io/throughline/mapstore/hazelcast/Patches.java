@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
-import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
 import com.hazelcast.internal.util.executor.ManagedExecutorService;
@@ -15,7 +14,6 @@ import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.cluster.AbandonedConnections;
@@ -26,7 +24,6 @@ import io.throughline.mapstore.hazelcast.correction.cluster.RecentlyHeard;
 import io.throughline.mapstore.hazelcast.correction.record.AtMostOnce;
 import io.throughline.mapstore.hazelcast.correction.record.LocalAnswers;
 import io.throughline.mapstore.hazelcast.correction.record.OperationQueues;
-import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
 import io.throughline.mapstore.hazelcast.correction.transaction.Commits;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
@@ -58,8 +55,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Installs the {@link Patch}es into one member, and reports which of them it has. {@link PatchedNode} has installed those that must be in
- * place before the member's network starts. The member refuses to start if a map cannot work without a missing patch, or if a correction does
- * not fit this build of Hazelcast.
+ * place before the member's network starts. The member refuses to start if a correction, or a feature that its settings {@linkplain #require
+ * require}, does not fit this build of Hazelcast.
  *
  * <p>One thread calls {@link #guardJoins}, {@link #storePool} and {@link #installCore}, in this order, before the member joins. The other
  * methods are thread-safe.
@@ -74,6 +71,7 @@ public final class Patches implements AutoCloseable {
 
     /** What {@link GridOperations} installs. */
     private static final Patch[] OF_MAP_OPERATIONS = {
+        Patch.CONDITIONAL_REMOVE,
         Patch.AT_MOST_ONCE,
         Patch.TRANSACTION_READS,
         Patch.TRANSACTION_LOCKS,
@@ -106,60 +104,29 @@ public final class Patches implements AutoCloseable {
         Patch.SHARED_COMMITS
     };
 
-    private static final String NO_LISTENER =
-            "this member has no ThroughlineListener, so it joined and began its first map unpatched";
-
-    /** A member without a listener is set up at each use of a map, and must not be patched again after a refusal. */
-    private static final String REFUSAL = Patches.class.getName() + ".refusal";
-
     private static final long CHECK_EVERY_NANOS = 50_000_000;
 
     private final MemberInternals member;
     private final NodeEngineImpl engine;
     private final GridConfig config;
     private final PatchStates states;
-    private final boolean joinedAlready;
     private volatile MapGets mapGets = new MapGets();
     private Consumer<String> beforeMemoryScan = map -> {};
     private @Nullable Hooks hooks;
     private @Nullable Executor storePool;
     private volatile @Nullable GatheredWrites writes;
-    private volatile boolean hasRecordStores;
     private volatile boolean closed;
 
     public Patches(MemberInternals member, GridConfig config) {
-        if (member.hazelcast().getUserContext().get(REFUSAL) instanceof StartRefusedException earlier) {
-            throw new StartRefusedException(String.valueOf(earlier.getMessage()));
-        }
         this.member = member;
         this.engine = member.engine();
         this.config = config;
-        this.joinedAlready = member.isJoined();
         PatchStates ofPatchedNode = engine.getServiceOrNull(PatchStates.SERVICE_NAME);
         this.states = ofPatchedNode == null ? new PatchStates(config.switchedOff()) : ofPatchedNode;
-        if (joinedAlready) {
-            refuseMapsThatNeedPatches(NO_LISTENER);
-        } else if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
-            refuseMapsThatNeedPatches("this member runs Hazelcast Enterprise");
-        }
-    }
-
-    private void refuseMapsThatNeedPatches(String reason) {
-        for (GridMapConfig map : config.tables()) {
-            map.requiredPatches().forEach((patch, setting) -> {
-                throw new StartRefusedException(
-                        map.setting() + " " + setting + " in " + config.file() + ", which needs the patch "
-                                + patch.key() + ", but " + reason + ". See docs/reference/patches.md");
-            });
-        }
     }
 
     /** Has the member show which grid it belongs to, and keep apart from the members of other grids. */
     public void guardJoins(GridMembers members) {
-        if (joinedAlready) {
-            states.mark(State.MISSING, NO_LISTENER, Patch.JOIN_CHECK, Patch.MERGE_CHECK);
-            return;
-        }
         Node node = engine.getNode();
         members.attributes().forEach(node.getLocalMember()::setAttribute);
         states.install(() -> JoinCheck.putInto(node, members), Patch.JOIN_CHECK);
@@ -182,19 +149,12 @@ public final class Patches implements AutoCloseable {
         states.require(feature);
     }
 
-    /** Only installers call this, so that a hook which does not link makes a patch missing and does not stop the member. */
+    /** Only installers call this, so that a hook which does not link is reported as a missing patch. */
     private Hooks hooks() {
         if (hooks == null) {
             hooks = Hooks.of(engine);
         }
         return hooks;
-    }
-
-    /** As {@link #install}, for a patch that misses the maps and clients that a member has already. */
-    public void installBeforeJoin(Patch patch, Installer installer) {
-        if (install(patch, installer) && joinedAlready) {
-            states.mark(State.MISSING, NO_LISTENER, patch);
-        }
     }
 
     /** Reports a patch that has turned out not to fit this Hazelcast when it was first used. */
@@ -219,11 +179,8 @@ public final class Patches implements AutoCloseable {
     }
 
     private Executor makeStorePool() {
-        if (StorePool.register(member, config.partitions(), !states.isSwitchedOff(Patch.STORE_POOL))) {
-            states.mark(State.ACTIVE, "", Patch.STORE_POOL);
-        } else {
-            states.mark(State.MISSING, "another map's store had started Hazelcast's own pool", Patch.STORE_POOL);
-        }
+        StorePool.register(member, config.partitions(), !states.isSwitchedOff(Patch.STORE_POOL));
+        states.mark(State.ACTIVE, "", Patch.STORE_POOL);
         ManagedExecutorService pool = engine.getExecutionService().getExecutor(StorePool.NAME);
         if (pool.getMaximumPoolSize() >= config.partitions()) {
             states.mark(State.ACTIVE, "", Patch.STORE_POOL_SIZE);
@@ -240,19 +197,16 @@ public final class Patches implements AutoCloseable {
      * Installs the remaining patches, and reports all of them in the log and in the member's attributes.
      *
      * @param settings of all maps that are written through
+     * @throws StartRefusedException if this build of Hazelcast does not fit
      */
     public void installCore(MapLanes mapLanes, OperationQueues queues, GetCounts counts, List<MapConfig> settings) {
         mapGets = counts.byMap();
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
-        hasRecordStores = states.install(
+        states.install(
                 () -> GridOperations.putInto(hooks(), engine, config, beforeMemoryScan, counts, directHits),
                 OF_MAP_OPERATIONS);
-        if (!hasRecordStores) {
-            refuseMapsThatNeedPatches(whyMissing(Patch.ROW_EXPIRY));
-        }
         preventRepetitions(queues, maps);
-        states.missingWithout(Patch.INTERCEPTORS, Patch.BACKUP_VALUES);
         switchOffWith(Patch.STACKED_PUT_ALL, Patch.STACKED_STORES, Patch.SHARED_COMMITS);
         MemoryHits memory = new MemoryHits(engine, directHits);
         GatheredMisses misses =
@@ -260,46 +214,28 @@ public final class Patches implements AutoCloseable {
         gatherReads(misses);
         gatherWrites(memory);
         install(Patch.MEMBER_READS, hooks -> MemberReads.putInto(hooks.messages(), engine, memory, counts, mapLanes));
-        states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
+        states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS);
         install(Patch.MEMBER_EVICTIONS, hooks -> MemberEvictions.putInto(hooks.messages(), engine, memory));
-        states.missingWithout(Patch.MEMBER_EVICTIONS, Patch.BACKUP_VALUES);
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
         states.install(() -> Commits.putInto(hooks(), engine, config), Patch.COMMIT_OUTCOMES);
-        if (correctsEveryOperation()) {
-            states.mark(State.ACTIVE, "", Patch.CONDITIONAL_REMOVE);
-        } else {
-            states.install(() -> PrematureDelete.proveRecognition(engine), Patch.CONDITIONAL_REMOVE);
-        }
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         install(Patch.ABANDONED_CONNECTIONS, hooks -> AbandonedConnections.putInto(hooks.messages(), engine.getNode()));
         install(Patch.OBJECT_LISTS, hooks -> hooks.lists().filterWith(new UnlistedObjects()));
+        states.requireCorrections();
         startLease();
         shareViews();
         judgeSettings(settings);
-        requireCorrections();
-        if (joinedAlready) {
-            // The first map keeps Hazelcast's indexes, operations and first record store.
-            if (hasRecordStores) {
-                states.mark(State.MISSING, NO_LISTENER, OF_MAP_OPERATIONS);
-            }
-        } else {
-            PatchAttributes.of(states.all()).forEach(engine.getLocalMember()::setAttribute);
-        }
+        PatchAttributes.of(states.all()).forEach(engine.getLocalMember()::setAttribute);
         states.logAll();
 
         Daemons.start("throughline-stores", () -> watch(mapLanes, earlyLoads, misses));
     }
 
     private void preventRepetitions(OperationQueues queues, Predicate<String> maps) {
-        if (joinedAlready) {
-            states.mark(State.MISSING, NO_LISTENER, Patch.WAITING_MIGRATIONS);
-        } else {
-            states.install(() -> WaitingPartition.putInto(engine, queues), Patch.WAITING_MIGRATIONS);
-            states.missingWithout(Patch.WAITING_MIGRATIONS, Patch.AT_MOST_ONCE);
-        }
+        states.install(() -> WaitingPartition.putInto(engine, queues), Patch.WAITING_MIGRATIONS);
         Evictions evictions = new Evictions(member);
         states.install(
                 () -> MemberRetries.putInto(
@@ -309,7 +245,7 @@ public final class Patches implements AutoCloseable {
                 Patch.MEMBER_RETRIES);
     }
 
-    /** An expelled member's successors drop their copies of its entries, which needs the two other patches. */
+    /** An expelled member's successors drop their copies of its entries, which needs the patch excused-backups. */
     private void startLease() {
         if (engine.getServiceOrNull(MemberLease.SERVICE_NAME) == null) {
             return; // Only PatchedNode's connections carry beats.
@@ -317,10 +253,10 @@ public final class Patches implements AutoCloseable {
         MemberLease.of(engine).watchThreads(() -> closed);
         if (config.majority() == 1) {
             states.mark(State.NOT_NEEDED, "a grid of one member replaces nobody", Patch.MEMBER_LEASE);
-        } else if (hasRecordStores && states.status(Patch.EXCUSED_BACKUPS).state() == State.ACTIVE) {
+        } else if (states.status(Patch.EXCUSED_BACKUPS).state() == State.ACTIVE) {
             states.install(() -> MemberLease.of(engine).start(config.majority(), () -> closed), Patch.MEMBER_LEASE);
         } else {
-            states.missingWithout(Patch.MEMBER_LEASE, Patch.EXCUSED_BACKUPS, Patch.TIME_TO_LIVE);
+            states.missingWithout(Patch.MEMBER_LEASE, Patch.EXCUSED_BACKUPS);
         }
     }
 
@@ -344,29 +280,10 @@ public final class Patches implements AutoCloseable {
         }
     }
 
-    private void requireCorrections() {
-        try {
-            // Config.getProperty falls back to the system property.
-            states.requireCorrections(engine.getConfig().getProperty(PatchStates.RUN_WITHOUT));
-        } catch (StartRefusedException refusal) {
-            member.hazelcast().getUserContext().put(REFUSAL, refusal);
-            throw refusal;
-        }
-    }
-
-    public String whyMissing(Patch patch) {
-        return states.status(patch).reason();
-    }
-
-    /** Tells whether the maps have no record store but ours, so that every operation takes the corrected steps. */
-    public boolean correctsEveryOperation() {
-        return hasRecordStores && !joinedAlready;
-    }
-
     /** The reads are gathered behind the heap's gates, and answered from our record stores. */
     private void gatherReads(GatheredMisses misses) {
         install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, misses, () -> writes));
-        states.missingWithout(Patch.GATHERED_HITS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
+        states.missingWithout(Patch.GATHERED_HITS, Patch.HEAP_LIMITS);
         states.install(() -> {}, Patch.GATHERED_MISSES);
         states.missingWithout(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
         switchOffWith(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
@@ -399,11 +316,6 @@ public final class Patches implements AutoCloseable {
                 states.mark(State.SWITCHED_OFF, "it needs " + other.key() + ", which is switched off", speedUp);
             }
         }
-    }
-
-    /** Tells whether the maps get our record stores, through which most features work. */
-    public boolean hasRecordStores() {
-        return hasRecordStores;
     }
 
     /** Two corrections depend on Hazelcast's configuration. */

@@ -19,15 +19,9 @@ public final class StorePool {
      *
      * @param threads applies unless {@code executor-service} in the member's configuration names the pool
      * @param ownThreads false to borrow threads as Hazelcast does
-     * @return false if the pool exists already
      */
-    public static boolean register(MemberInternals member, int threads, boolean ownThreads) {
+    public static void register(MemberInternals member, int threads, boolean ownThreads) {
         ExecutorType type = ownThreads ? ExecutorType.CONCRETE : ExecutorType.CACHED;
-        try {
-            member.engine().getExecutionService().register(NAME, threads, Integer.MAX_VALUE, type);
-            return true;
-        } catch (IllegalArgumentException alreadyThere) {
-            return false;
-        }
+        member.engine().getExecutionService().register(NAME, threads, Integer.MAX_VALUE, type);
     }
 }

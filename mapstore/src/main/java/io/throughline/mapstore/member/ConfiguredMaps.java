@@ -3,7 +3,6 @@ package io.throughline.mapstore.member;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
-import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MapPatterns;
@@ -53,14 +52,12 @@ final class ConfiguredMaps {
         this.entriesOfStart = Set.copyOf(settings.ofStart().getMapConfigs().keySet());
     }
 
-    /** @throws StartRefusedException if maps would stay in memory because the patch does not fit */
     void install(Patches patches, GridMembers members) {
         members.requireAgreement(agreement.attributes(), agreement::objection);
-        if (!patches.install(Patch.MAP_SETTINGS, this::putInto) && MapAdditions.areMadeAtLookup(grid)) {
-            throw new StartRefusedException(grid.file()
-                    + " has a pattern or a map with semantics: plain, which needs the patch " + Patch.MAP_SETTINGS.key()
-                    + ", but " + patches.whyMissing(Patch.MAP_SETTINGS) + ". See docs/reference/patches.md");
+        if (MapAdditions.areMadeAtLookup(grid)) {
+            patches.require(Patch.MAP_SETTINGS); // Without it, maps would stay in memory.
         }
+        patches.install(Patch.MAP_SETTINGS, this::putInto);
     }
 
     private void putInto(Hooks hooks) throws ReflectiveOperationException {

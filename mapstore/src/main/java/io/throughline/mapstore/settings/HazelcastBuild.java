@@ -27,8 +27,12 @@ public final class HazelcastBuild {
 
     private HazelcastBuild() {}
 
-    /** @throws StartRefusedException if it lacks what is called */
+    /** @throws StartRefusedException if it lacks what is called, or is Hazelcast Enterprise */
     public static void check() {
+        if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
+            throw new StartRefusedException(
+                    refusal("is an Enterprise build, on which the corrections cannot be installed"));
+        }
         String version = version();
         Matcher parts = VERSION.matcher(version);
         if (parts.matches() && isTooOld(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)))) {
@@ -71,7 +75,8 @@ public final class HazelcastBuild {
     }
 
     private static String refusal(String why) {
-        return "Hazelcast " + version() + " is on the class path and " + why + ": Throughline needs " + MADE_FOR
+        return "Hazelcast " + version() + " is on the class path and " + why + ": Throughline needs the open-source "
+                + MADE_FOR
                 + ". Put hazelcast-" + MADE_FOR
                 + ".0.jar there in its place; with Spring Boot, which chooses a version by"
                 + " itself, override that version in your build as docs/guides/spring-boot.md shows";

@@ -74,7 +74,7 @@ public final class GridMapStore
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
     public interface Wiring {
-        MapWiring of(String map, HazelcastInstance hazelcast, Properties properties);
+        MapWiring of(String map, HazelcastInstance hazelcast);
     }
 
     /** The row on which a thread's call {@linkplain #decideOn decides}. */
@@ -102,7 +102,7 @@ public final class GridMapStore
     @Override
     public void init(HazelcastInstance hazelcast, Properties properties, String mapName) {
         try {
-            map = wiring.of(mapName, hazelcast, properties);
+            map = wiring.of(mapName, hazelcast);
         } catch (RefusedException e) {
             undeclared = e;
             log.warn("{}", e.getMessage());
@@ -256,9 +256,6 @@ public final class GridMapStore
 
     @Override
     public void delete(Object key) {
-        if (map().isDeletePremature()) {
-            return;
-        }
         write(Verb.REMOVE, key, null);
     }
 

@@ -10,7 +10,6 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
@@ -70,11 +69,6 @@ public final class MapWiring {
         }
         core.queues().attach(records);
         return records;
-    }
-
-    /** Tells whether the store's current delete must be ignored. */
-    boolean isDeletePremature() {
-        return !core.patches().correctsEveryOperation() && PrematureDelete.isCalling();
     }
 
     OpenedAttempts attempts() {

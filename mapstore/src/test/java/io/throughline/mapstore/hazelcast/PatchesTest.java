@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
+import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -32,8 +33,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +46,8 @@ import org.slf4j.LoggerFactory;
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class PatchesTest {
+
+    private static final String NO_LISTENER = "this member has no ThroughlineListener";
 
     private final Logger log = (Logger) LoggerFactory.getLogger(PatchStates.class);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -60,7 +63,6 @@ class PatchesTest {
     void restore() {
         System.clearProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE);
         System.clearProperty(ThroughlineListener.CONFIG_PROPERTY);
-        System.clearProperty(PatchStates.RUN_WITHOUT);
         log.setLevel(null);
         log.detachAppender(lines);
     }
@@ -83,53 +85,54 @@ class PatchesTest {
 
     /** Enterprise needs a licence, so the open-source Hazelcast is told to say that it is Enterprise. */
     @Test
-    void an_enterprise_member_serves_only_once_the_user_has_accepted_what_it_lacks(GridDatabase database) {
+    void an_enterprise_member_is_refused_before_it_touches_the_shards(GridDatabase database) {
+        Config stock = stockConfig(database, 1);
         System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
-        String lacking = Patch.of(Kind.CORRECTION).stream()
-                .filter(patch -> patch.lackedBy().enterprise())
-                .map(Patch::key)
-                .collect(Collectors.joining(","));
-        assertThatThrownBy(() -> EmbeddedGrid.start(database, 1))
-                .hasMessageContaining("because this member runs Hazelcast Enterprise")
-                .hasMessageContaining(PatchStates.RUN_WITHOUT + "=" + lacking + " ");
 
-        System.setProperty(PatchStates.RUN_WITHOUT, lacking.replace(",", ", "));
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            grid.kv().set("a", "1");
-            assertThat(grid.kv().get("a")).isEqualTo("1");
-            assertReports(grid.member(0), patch -> patch.lackedBy().enterprise());
-        }
-        assertThat(logged(Level.ERROR)).contains("because this member runs Hazelcast Enterprise");
+        assertRefused(() -> EmbeddedGrid.start(database, 1).close(), "is an Enterprise build", "hazelcast-5.7.0.jar");
+        assertRefused(() -> startAndStop(stock), "is an Enterprise build", "hazelcast-5.7.0.jar");
+
+        assertThat(database.sum("SELECT count(*) FROM pg_namespace WHERE nspname = 'throughline'"))
+                .isZero();
     }
 
     /** It waits for the other two members of its grid, so it has Hazelcast's split-brain protection. */
     @Test
     void a_stock_member_reports_what_it_lacks(GridDatabase database) {
-        Config config =
-                stockConfig(database, 3).addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()));
+        Config config = stockConfig(database, 3);
         config.getSplitBrainProtectionConfigs()
                 .replaceAll((name, ours) ->
                         SplitBrainProtectionConfig.newRecentlyActiveSplitBrainProtectionConfigBuilder(name, 2, 4_000)
                                 .build());
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
         try {
-            assertReports(member, patch -> patch.lackedBy().stock());
+            assertReportsWhatStockMembersLack(member);
         } finally {
             member.getLifecycleService().terminate();
         }
     }
 
     @Test
-    void a_stock_member_without_the_listener_serves_and_reports_that_its_patches_came_too_late(GridDatabase database) {
-        HazelcastInstance member = Hazelcast.newHazelcastInstance(stockConfig(database, 1));
-        try {
-            member.getMap("kv").set("a", "1");
+    void a_stock_member_without_the_listener_is_refused(GridDatabase database) {
+        Config config = stockConfig(database, 1).setListenerConfigs(List.of());
 
-            assertThat(database.sum("SELECT count(*) FROM kv.entries")).isOne();
-            assertThat(missing(member)).contains("join-check", "tolerant-indexes", "transaction-locks");
-            assertThat(logged(Level.ERROR)).contains("because this member has no ThroughlineListener");
-            assertThat(PatchAttributes.wasPrepared(member.getCluster().getLocalMember()))
-                    .isFalse();
+        assertRefused(() -> startAndStop(config), NO_LISTENER, "add " + ThroughlineListener.class.getName());
+    }
+
+    /** The check at the start cannot see settings that are added later. */
+    @Test
+    void a_member_without_the_listener_serves_its_own_maps_and_none_with_our_store(GridDatabase database) {
+        Config config = stockConfig(database, 1).setListenerConfigs(List.of());
+        MapConfig stored = config.getMapConfig("kv");
+        config.getMapConfigs().clear();
+        HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
+        try {
+            member.getConfig().addMapConfig(stored);
+            member.getMap("own").set("a", "1");
+
+            assertThatThrownBy(() -> member.getMap("kv").set("a", "1")).hasStackTraceContaining(NO_LISTENER);
+            assertThatThrownBy(() -> member.getMap("kv").get("a")).hasStackTraceContaining(NO_LISTENER);
+            assertThat(member.getMap("own").get("a")).isEqualTo("1");
         } finally {
             member.getLifecycleService().terminate();
         }
@@ -137,72 +140,49 @@ class PatchesTest {
 
     @Test
     void a_stock_member_refuses_the_format_any(GridDatabase database) {
-        Config config = stockConfig(database, "members: 1\n" + database.yaml().replace("binary", "any"))
-                .addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()));
+        Config config = stockConfig(database, "members: 1\n" + database.yaml().replace("binary", "any"));
 
-        assertThatThrownBy(() -> Hazelcast.newHazelcastInstance(config))
-                .isInstanceOf(StartRefusedException.class)
-                .hasMessageContaining("lacks the patch serialized-entries");
+        assertRefused(() -> startAndStop(config), "lacks the patch serialized-entries");
     }
 
     @Test
-    void stock_and_enterprise_members_refuse_the_block_security_and_leave_no_threads(GridDatabase database) {
+    void a_stock_member_refuses_the_block_security(GridDatabase database) {
         try (SecureDatabase secure = new SecureDatabase(database)) {
-            String yaml = "members: 1\n" + database.yaml() + secure.yaml("mode: require");
-            String refusal = "which a stock or Enterprise member cannot enforce";
-            Set<Thread> before = Thread.getAllStackTraces().keySet();
+            Config config = stockConfig(database, "members: 1\n" + database.yaml() + secure.yaml("mode: require"));
 
-            Config stock = stockConfig(database, yaml)
-                    .addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()));
-            assertThatThrownBy(() -> Hazelcast.newHazelcastInstance(stock)).hasMessageContaining(refusal);
-            Config withoutListener = stockConfig(database, yaml);
-            assertThatThrownBy(() ->
-                            Hazelcast.newHazelcastInstance(withoutListener).shutdown())
-                    .hasMessageContaining(refusal);
-            System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
-            assertThatThrownBy(() -> EmbeddedGrid.start(database, 1, plain -> yaml))
-                    .hasMessageContaining(refusal);
-
-            await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> !before.contains(thread))
-                    .extracting(Thread::getName)
-                    .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
+            assertRefused(() -> startAndStop(config), "which a stock member cannot enforce");
         }
     }
 
     @Test
-    void a_member_that_would_drop_times_to_live_refuses(GridDatabase database) {
-        String yaml = "members: 1\nentry-ttl: row\n" + database.yaml();
-        HazelcastInstance withoutListener = Hazelcast.newHazelcastInstance(stockConfig(database, yaml));
-        try {
-            assertThatThrownBy(() -> withoutListener.getMap("kv").set("a", "1"))
-                    .hasStackTraceContaining("needs the patch row-expiry, but this member has no ThroughlineListener");
-        } finally {
-            withoutListener.getLifecycleService().terminate();
-        }
-
-        System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
-        Config enterprise =
-                stockConfig(database, yaml).addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()));
-        assertThatThrownBy(() -> Hazelcast.newHazelcastInstance(enterprise))
-                .isInstanceOf(StartRefusedException.class)
-                .hasMessageContaining("needs the patch row-expiry");
-    }
-
-    @Test
-    void a_patch_that_does_not_fit_this_hazelcast_is_missing_whenever_that_shows() {
+    void a_feature_that_does_not_fit_this_hazelcast_is_missing_whenever_that_shows() {
         PatchStates states = new PatchStates(Set.of());
-        assertThat(states.install(() -> PrivateFields.require(Config.class, "absent"), Patch.JOIN_CHECK))
+        assertThat(states.install(() -> PrivateFields.require(Config.class, "absent"), Patch.CLASS_ADVICE))
                 .isFalse();
         assertThat(states.install(() -> {}, Patch.HEAP_LIMITS)).isTrue();
+        states.requireCorrections();
         states.logAll();
-        assertThat(logged(Level.ERROR)).contains("differs from 5.7.0 (java.lang.NoSuchFieldException: absent)");
+        assertThat(logged(Level.WARN)).contains("differs from 5.7.0 (java.lang.NoSuchFieldException: absent)");
         lines.list.clear();
 
         states.failed(new NoSuchFieldException("later"), Patch.HEAP_LIMITS);
         states.failed(new NoSuchFieldException("later"), Patch.HEAP_LIMITS);
 
         assertThat(logged(Level.WARN)).containsOnlyOnce("heap-limits");
+    }
+
+    private static void startAndStop(Config stock) {
+        Hazelcast.newHazelcastInstance(stock).shutdown();
+    }
+
+    /** A thread that is left over would keep the process from ending. */
+    private static void assertRefused(ThrowingCallable start, String... message) {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        assertThatThrownBy(start).isInstanceOf(StartRefusedException.class).hasMessageContainingAll(message);
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
     }
 
     private static Config stockConfig(GridDatabase database, int members) {
@@ -213,6 +193,7 @@ class PatchesTest {
         System.setProperty(
                 ThroughlineListener.CONFIG_PROPERTY, database.settings(yaml).toString());
         Config config = new Config()
+                .addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()))
                 .setClusterName(UUID.randomUUID().toString())
                 .setProperty("hazelcast.socket.bind.any", "false")
                 .setProperty("hazelcast.phone.home.enabled", "false")
@@ -223,8 +204,10 @@ class PatchesTest {
         return config;
     }
 
-    private void assertReports(HazelcastInstance member, Predicate<Patch> lacks) {
-        List<Patch> expected = Arrays.stream(Patch.values()).filter(lacks).toList();
+    private void assertReportsWhatStockMembersLack(HazelcastInstance member) {
+        List<Patch> expected = Arrays.stream(Patch.values())
+                .filter(Patch::isLackedByStockMembers)
+                .toList();
         assertThat(missing(member)).isEqualTo(expected.stream().map(Patch::key).toList());
         assertThat(PatchAttributes.lacking(member.getCluster().getLocalMember()).orElseThrow())
                 .extracting(PatchStatus::name)

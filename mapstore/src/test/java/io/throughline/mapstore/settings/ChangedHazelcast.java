@@ -56,34 +56,6 @@ final class ChangedHazelcast {
         });
     }
 
-    /** Puts more frames between the callers of an instance method and its body. */
-    ChangedHazelcast addFrames(Class<?> type, String method, int frames) throws IOException {
-        return change(type, writer -> new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] thrown) {
-                if (!name.equals(method) || (access & Opcodes.ACC_BRIDGE) != 0) {
-                    return super.visitMethod(access, name, descriptor, signature, thrown);
-                }
-                for (int frame = 0; frame < frames; frame++) {
-                    MethodVisitor layer =
-                            super.visitMethod(access, frame == 0 ? name : name + frame, descriptor, null, null);
-                    layer.visitVarInsn(Opcodes.ALOAD, 0);
-                    int slot = 1;
-                    for (Type argument : Type.getArgumentTypes(descriptor)) {
-                        layer.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
-                        slot += argument.getSize();
-                    }
-                    layer.visitMethodInsn(
-                            Opcodes.INVOKEVIRTUAL, Type.getInternalName(type), name + (frame + 1), descriptor, false);
-                    layer.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
-                    layer.visitMaxs(0, 0);
-                }
-                return super.visitMethod(access, name + frames, descriptor, signature, thrown);
-            }
-        });
-    }
-
     /** Makes a class call a method of an interface, which has no parameters, through a class of its own. */
     ChangedHazelcast callThroughHelper(Class<?> type, Class<?> target, String method)
             throws IOException, NoSuchMethodException {

@@ -32,8 +32,6 @@ final class ChangedHazelcastMembers {
     static final String PLAIN_MAPS = "plain.yaml";
     static final String STORED_CALLS = "stored.yaml";
 
-    private static final String RUN_WITHOUT = "throughline.run-without";
-
     private final Path settings;
 
     private ChangedHazelcastMembers(Path settings) {
@@ -56,68 +54,46 @@ final class ChangedHazelcastMembers {
     }
 
     private void withRenamedField() {
-        String refusal = refusal(settings, alone());
-        assertThat(refusal)
-                .contains("at-most-once: A write can take effect twice", "interceptors: ", "currentRunnable")
+        assertThat(refusal(settings, alone()))
+                .contains("at-most-once: A write can take effect twice", "conditional-remove: ", "currentRunnable")
                 .contains("hazelcast-5.7.0.jar")
-                .doesNotContain("direct-hits", "conditional-remove");
-        String accepted = refusal.replaceAll("(?s).*" + RUN_WITHOUT + "=(\\S+).*", "$1");
+                .doesNotContain("direct-hits");
 
-        // A stock member lacks further corrections, which it need not accept.
-        Config stock = stock().addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()))
-                .setProperty(RUN_WITHOUT, accepted.replace("at-most-once,", ""));
+        // A stock member lacks further corrections, which are no reason to refuse it.
+        Config stock = stock().addListenerConfig(new ListenerConfig(ThroughlineListener.class.getName()));
         assertThatThrownBy(() -> Hazelcast.newHazelcastInstance(stock))
-                .hasMessageContaining(RUN_WITHOUT + "=" + accepted + " ");
+                .isInstanceOf(StartRefusedException.class)
+                .hasMessageContaining("at-most-once: ")
+                .hasMessageNotContaining("migration-backups");
         await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
-
-        System.setProperty(RUN_WITHOUT, accepted);
-        with(Throughline.open(settings).join(alone()), member -> {
-            assertThat(lacking(member)).containsExactly(accepted.split(","));
-            removeOnCondition(member);
-        });
     }
 
     private void withOtherProxies() {
         Path stored = settings.resolveSibling(STORED_CALLS);
-        assertThat(refusal(stored, alone()))
-                .contains("whole-map-calls: ", "remoteService", RUN_WITHOUT + "=whole-map-calls ");
+        assertThat(refusal(stored, alone())).contains("whole-map-calls: ", "remoteService");
 
         // These maps ask for nothing but memory.
         with(Throughline.open(settings).join(alone()), ChangedHazelcastMembers::removeOnCondition);
-
-        with(Throughline.open(stored).join(alone().setProperty(RUN_WITHOUT, "whole-map-calls")), member -> {
-            assertThat(member.getMap("kv").size()).as("the entries in memory").isZero();
-            assertThat(member.getMap("kv").get("kept")).isEqualTo("1");
-        });
     }
 
     private void withOtherFrames() {
         Config withJet = alone();
         withJet.getJetConfig().setEnabled(true);
         assertThat(refusal(settings.resolveSibling(STORED_CALLS), withJet))
-                .contains("an index scan of Hazelcast's SQL cannot be recognized", RUN_WITHOUT + "=tolerant-indexes ");
+                .contains("an index scan of Hazelcast's SQL cannot be recognized", "tolerant-indexes: ");
 
         // Our record stores do not depend on the frames.
         with(Throughline.open(settings).join(alone()), member -> {
             assertThat(lacking(member)).isEmpty();
             removeOnCondition(member);
         });
-
-        // This member has Hazelcast's record stores too. It has started before Throughline is called.
-        with(Hazelcast.newHazelcastInstance(stock()), member -> {
-            for (int call = 0; call < 2; call++) {
-                assertThatThrownBy(() -> member.getMap("kv").remove("kept", "wrong"))
-                        .hasStackTraceContaining("the early delete of remove(key, value) cannot be recognized")
-                        .hasStackTraceContaining(RUN_WITHOUT + "=conditional-remove ");
-            }
-        });
     }
 
     private void withOtherLookup() {
         assertThat(refusal(settings.resolveSibling(PLAIN_MAPS), alone()))
-                .contains("needs the patch map-settings", "findMapConfig cannot be told from getMapConfig");
+                .contains("map-settings: ", "findMapConfig cannot be told from getMapConfig");
     }
 
     private static void removeOnCondition(HazelcastInstance member) {

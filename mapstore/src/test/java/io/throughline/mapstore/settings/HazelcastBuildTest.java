@@ -29,7 +29,8 @@ class HazelcastBuildTest {
         runOn("5.3.8");
         assertThatThrownBy(() -> Throughline.open(Path.of("throughline.yaml")))
                 .isInstanceOf(StartRefusedException.class)
-                .hasMessageStartingWith("Hazelcast 5.3.8 is on the class path and is too old: Throughline needs 5.7.");
+                .hasMessageStartingWith(
+                        "Hazelcast 5.3.8 is on the class path and is too old: Throughline needs the open-source 5.7.");
     }
 
     @ParameterizedTest

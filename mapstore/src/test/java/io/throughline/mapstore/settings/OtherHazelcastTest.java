@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
 import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
 import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.query.impl.InternalIndex;
@@ -62,14 +61,12 @@ class OtherHazelcastTest {
     }
 
     @Test
-    void a_renamed_private_field_refuses_the_start_until_each_missing_correction_is_accepted(
-            GridDatabase database, @TempDir Path folder) throws Exception {
+    void a_build_that_a_correction_does_not_fit_is_refused(GridDatabase database, @TempDir Path folder)
+            throws Exception {
         run(
                 Case.RENAMED_FIELD,
                 new ChangedHazelcast(folder).renameField(StepSupplier.class, "currentRunnable"),
                 database);
-
-        assertThat(rows(database)).containsExactly("kept=1");
     }
 
     @Test
@@ -90,7 +87,6 @@ class OtherHazelcastTest {
         run(
                 Case.OTHER_FRAMES,
                 new ChangedHazelcast(folder)
-                        .addFrames(WriteThroughStore.class, "remove", 16)
                         .callThroughHelper(MapFetchIndexOperation.class, InternalIndex.class, "getConfig"),
                 database);
 

@@ -31,7 +31,7 @@ class MergeStateTest {
         assertThat(mergeState.mergeEnds()).isFalse();
     }
 
-    /** A stock member has two listeners for it. */
+    /** A member has two listeners if hazelcast.yaml names one and {@code Throughline.join} adds its own. */
     @Test
     void an_end_that_is_told_twice_is_one() {
         mergeState.mergeBegins();

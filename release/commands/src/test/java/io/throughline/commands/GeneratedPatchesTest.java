@@ -29,21 +29,11 @@ class GeneratedPatchesTest {
     @Test
     void the_page_says_what_a_stock_member_lacks() throws IOException {
         String rows = Stream.of(Patch.values())
-                .filter(patch -> patch.lackedBy().stock())
+                .filter(Patch::isLackedByStockMembers)
                 .map(patch -> row(name(patch), patch.withoutIt()))
                 .collect(joining());
 
         page.assertHolds("stock", header("patch", "without it") + rows);
-    }
-
-    @Test
-    void the_page_says_what_enterprise_can_have() throws IOException {
-        String sentence = Stream.of(Patch.values())
-                .filter(patch -> !patch.lackedBy().enterprise())
-                .map(GeneratedPatchesTest::name)
-                .collect(joining(", ", "Enterprise can have only these patches: ", "."));
-
-        page.assertHolds("enterprise", sentence);
     }
 
     private static String name(Patch patch) {

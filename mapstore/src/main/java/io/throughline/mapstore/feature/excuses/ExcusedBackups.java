@@ -74,7 +74,7 @@ public final class ExcusedBackups implements Feature {
     public void install() {
         BackupHooks hooks = engine.getServiceOrNull(BackupHooks.SERVICE_NAME);
         if (hooks != null) {
-            core.patches().installBeforeJoin(Patch.EXCUSED_BACKUPS, others -> {
+            core.patches().install(Patch.EXCUSED_BACKUPS, others -> {
                 BackupRelay created = new BackupRelay(engine, this::newBackup);
                 hooks.install(engine, created, created::passes, created::await);
                 relay = created;
@@ -108,10 +108,8 @@ public final class ExcusedBackups implements Feature {
         if (installed == null) {
             return;
         }
-        if (core.patches().hasRecordStores() && !core.member().isJoined()) {
-            promoted = new PromotedCopies(engine, claims, backupTimeout);
-            engine.getLocalMember().setAttribute(ATTRIBUTE, "1");
-        }
+        promoted = new PromotedCopies(engine, claims, backupTimeout);
+        engine.getLocalMember().setAttribute(ATTRIBUTE, "1");
         threads.execute(() -> watch(installed));
     }
 

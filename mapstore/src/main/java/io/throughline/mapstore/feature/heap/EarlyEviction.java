@@ -24,7 +24,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,23 +67,16 @@ final class EarlyEviction {
 
     private final NodeEngineImpl engine;
     private final PartitionContainer[] partitions;
-    private final Predicate<String> maps;
     private final HeapLimits limits;
     private final Counter evicted;
     private final IntConsumer dropEmptyStores;
     /** Is 1 for each partition whose eviction has not run yet. */
     private final AtomicIntegerArray queued;
 
-    EarlyEviction(
-            NodeEngineImpl engine,
-            Predicate<String> maps,
-            HeapLimits limits,
-            Counter evicted,
-            IntConsumer dropEmptyStores) {
+    EarlyEviction(NodeEngineImpl engine, HeapLimits limits, Counter evicted, IntConsumer dropEmptyStores) {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         this.engine = engine;
         this.partitions = service.getMapServiceContext().getPartitionContainers();
-        this.maps = maps;
         this.limits = limits;
         this.evicted = evicted;
         this.dropEmptyStores = dropEmptyStores;
@@ -100,12 +92,12 @@ final class EarlyEviction {
         long stores = 0;
         long neededStores = 0;
         for (RecordStore<?> store : partition.getAllRecordStores()) {
-            long estimate = store.getOwnedEntryCost();
-            if (estimate > 0 && isOurs(store)) {
-                entries += limits.weightOfEntries(estimate, store.getStorage().size());
-            }
             if (!(store instanceof GridRecordStore)) {
                 continue;
+            }
+            long estimate = store.getOwnedEntryCost();
+            if (estimate > 0) {
+                entries += limits.weightOfEntries(estimate, store.getStorage().size());
             }
             if (EmptyStores.areNeededBy(store.getMapContainer())) {
                 neededStores += HeapLimits.BYTES_OF_RECORD_STORE;
@@ -114,10 +106,6 @@ final class EarlyEviction {
             }
         }
         return new Held(entries, stores, neededStores);
-    }
-
-    private boolean isOurs(RecordStore<?> store) {
-        return store instanceof GridRecordStore || maps.test(store.getName());
     }
 
     /** Whether entries that nobody has asked for would only push others out. */
@@ -169,13 +157,13 @@ final class EarlyEviction {
     private void evict(PartitionContainer container, double share) {
         IPartition partition = engine.getPartitionService().getPartition(container.getPartitionId(), false);
         for (RecordStore<?> store : container.getAllRecordStores()) {
-            if (isOurs(store) && !partition.isMigrating()) {
-                evict(store, partition, share);
+            if (store instanceof GridRecordStore ours && !partition.isMigrating()) {
+                evict(ours, partition, share);
             }
         }
     }
 
-    private void evict(RecordStore<?> store, IPartition partition, double share) {
+    private void evict(GridRecordStore store, IPartition partition, double share) {
         // Large values leave a partition with one or two entries, so the number is rounded up or down at random.
         int count = (int) (share * store.size() + ThreadLocalRandom.current().nextDouble());
         if (count == 0) {
@@ -200,17 +188,13 @@ final class EarlyEviction {
         }
     }
 
-    private static List<Data> firstToLeave(RecordStore<?> store, int count) {
+    private static List<Data> firstToLeave(GridRecordStore store, int count) {
         List<Candidate> unlocked = new ArrayList<>(store.size());
         Storage<?, ?> storage = store.getStorage();
         storage.mutationTolerantIterator().forEachRemaining(entry -> {
             Data key = entry.getKey();
             if (!store.isLocked(key)) {
-                unlocked.add(new Candidate(
-                        key,
-                        store instanceof GridRecordStore ours
-                                ? ours.evictionRank(key)
-                                : store.getExpirySystem().getExpiryMetadata(key).getExpirationTime()));
+                unlocked.add(new Candidate(key, store.evictionRank(key)));
             }
         });
         unlocked.sort(Comparator.comparingLong(Candidate::order));

@@ -100,7 +100,7 @@ public final class HeapGuard implements Feature, MapFeature {
         this.statistics = new RetainedStatistics(
                 engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext());
         this.emptyStores = new EmptyStores(engine, maps, statistics);
-        this.eviction = new EarlyEviction(engine, maps, limits, evicted, emptyStores::drop);
+        this.eviction = new EarlyEviction(engine, limits, evicted, emptyStores::drop);
         Predicate<String> ofPatterns = name ->
                 core.config().map(name).filter(GridMapConfig::sharesTable).isPresent();
         this.admission = new MapAdmission(engine, ofPatterns, limits, overloads, () -> held.neededStores());
@@ -119,10 +119,9 @@ public final class HeapGuard implements Feature, MapFeature {
                 .register(meters);
     }
 
-    /** Clients that are connected already get no gate. */
     @Override
     public void install() {
-        patches.installBeforeJoin(Patch.HEAP_LIMITS, this::putInto);
+        patches.install(Patch.HEAP_LIMITS, this::putInto);
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class InterceptedMaps implements Feature {
         shards.values().forEach(shard -> marked.addAll(shard.read()));
         Predicate<String> stored = core.config().storedMaps();
         core.patches()
-                .installBeforeJoin(
+                .install(
                         Patch.INTERCEPTORS,
                         hooks -> hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null));
     }

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Has memory filled when a grid starts, as far as {@code initial-load} asks for it. A member that is the oldest when it hears a majority
@@ -18,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 final class GridStart {
 
-    private static final Logger log = LoggerFactory.getLogger(GridStart.class);
     private static final long LOOK_EVERY_NANOS = 100_000_000;
 
     /** What is loaded before they have come moves to them, and until then is more than its share of the memory. */
@@ -52,12 +49,8 @@ final class GridStart {
         this.complete = complete;
     }
 
-    /** @param canLoad whether this Hazelcast lets rows into memory beside puts that are under way */
-    void watch(boolean canLoad) {
-        if (!canLoad) {
-            maps.forEach(map -> log.warn(
-                    "maps.{}.initial-load has no effect on this Hazelcast: rows come when they are read", map.name()));
-        } else if (!maps.isEmpty()) {
+    void watch() {
+        if (!maps.isEmpty()) {
             Daemons.start("throughline-start", this::run);
         }
     }

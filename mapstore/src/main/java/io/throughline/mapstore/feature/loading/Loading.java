@@ -41,7 +41,7 @@ public final class Loading implements Feature, MapFeature {
                         core::serves,
                         core.membership()::isMaster,
                         this::isGridComplete)
-                .watch(core.patches().hasRecordStores());
+                .watch();
     }
 
     private boolean isGridComplete() {

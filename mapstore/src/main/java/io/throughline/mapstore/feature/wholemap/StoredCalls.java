@@ -111,7 +111,7 @@ public final class StoredCalls implements Feature {
         if (memoryIsNotEnough) {
             patches.require(Patch.WHOLE_MAP_CALLS);
         }
-        patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
+        patches.install(Patch.WHOLE_MAP_CALLS, hooks -> {
             hooks.context().wrapQueriesOfTransactions(hazelcasts -> new StoredQueryEngine(this, hazelcasts));
             PartitionCalls partitions = new PartitionCalls(engine, this::isWritable);
             MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions, beforeGets);

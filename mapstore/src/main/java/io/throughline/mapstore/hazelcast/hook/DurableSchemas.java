@@ -50,7 +50,7 @@ public final class DurableSchemas extends MemberSchemaService {
         throw new StartRefusedException(
                 "throughline.yaml has a map with key-format or value-format any, and this member"
                         + " cannot store such entries: it lacks the patch serialized-entries (docs/reference/patches.md). Start it"
-                        + " with grid-member or Throughline.join, on Hazelcast's open-source edition");
+                        + " with grid-member or Throughline.join");
     }
 
     public void keepIn(Store schemas) {

@@ -17,7 +17,7 @@ public sealed class ClearKeys implements EntryProcessor<Object, @Nullable Object
 
     private static final long serialVersionUID = 1;
 
-    /** Runs only on an owner that lacks the corrections. */
+    /** Runs only on an owner that keeps the map in memory only. */
     @Override
     public Boolean process(Map.Entry<Object, @Nullable Object> entry) {
         entry.setValue(null);

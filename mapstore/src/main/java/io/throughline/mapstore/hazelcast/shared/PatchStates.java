@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
@@ -29,9 +28,6 @@ public final class PatchStates {
 
     public static final String SERVICE_NAME = "throughline:patch-states";
 
-    /** The Hazelcast or system property that lists the corrections which an untested build of Hazelcast may lack. */
-    public static final String RUN_WITHOUT = "throughline.run-without";
-
     /** Changes a member. It throws one of the listed exceptions, or a {@link LinkageError}, if this Hazelcast has other internals. */
     @FunctionalInterface
     public interface Installer {
@@ -40,7 +36,6 @@ public final class PatchStates {
 
     private static final Logger log = LoggerFactory.getLogger(PatchStates.class);
 
-    private final boolean enterprise = BuildInfoProvider.getBuildInfo().isEnterprise();
     private final Map<Patch, PatchStatus> statuses = new EnumMap<>(Patch.class);
 
     /** The patches that are missing because of this build of Hazelcast, and not because of how the member was set up. */
@@ -54,10 +49,7 @@ public final class PatchStates {
         for (Patch patch : Patch.values()) {
             if (switchedOff.contains(patch)) {
                 set(patch, State.SWITCHED_OFF, "speed-ups in throughline.yaml switches it off");
-            } else if (isBarredByEdition(patch)) {
-                set(patch, State.MISSING, "this member runs Hazelcast Enterprise");
-                unfit.add(patch);
-            } else if (patch.lackedBy().stock()) {
+            } else if (patch.isLackedByStockMembers()) {
                 set(patch, State.MISSING, "this member was not started by grid-member or Throughline.join");
             } else {
                 set(patch, State.MISSING, "it has not been installed");
@@ -65,20 +57,15 @@ public final class PatchStates {
         }
     }
 
-    private boolean isBarredByEdition(Patch patch) {
-        return enterprise && patch.lackedBy().enterprise();
-    }
-
     /**
-     * Runs the installer of some patches, unless all of them are switched off or unavailable on this edition of Hazelcast. If only some are
-     * switched off, the installer has to leave those out ({@link #isSwitchedOff}). A patch with several installers is missing if one fails.
+     * Runs the installer of some patches, unless all of them are switched off. If only some are switched off, the installer has to
+     * leave those out ({@link #isSwitchedOff}). A patch with several installers is missing if one fails.
      *
      * @return whether the installer ran and succeeded
      */
     public boolean install(Installer installer, Patch... patches) {
-        Patch[] wanted = Arrays.stream(patches)
-                .filter(patch -> !isSwitchedOff(patch) && !isBarredByEdition(patch))
-                .toArray(Patch[]::new);
+        Patch[] wanted =
+                Arrays.stream(patches).filter(patch -> !isSwitchedOff(patch)).toArray(Patch[]::new);
         if (wanted.length == 0) {
             return false;
         }
@@ -113,9 +100,6 @@ public final class PatchStates {
         for (Patch other : needed) {
             if (status(other).state() == State.MISSING) {
                 mark(State.MISSING, status(other).reason(), patch);
-                if (!fits(other)) {
-                    unfit.add(patch);
-                }
                 return;
             }
         }
@@ -126,30 +110,19 @@ public final class PatchStates {
         required.add(feature);
     }
 
-    /**
-     * Refuses a build of Hazelcast on which corrections are missing. A tested build has them all, so its version is not asked: a
-     * changed jar may give any. The user accepts each correction by name, so that a later build which loses another is refused again.
-     *
-     * @param accepted the value of {@link #RUN_WITHOUT}
-     */
-    public synchronized void requireCorrections(@Nullable String accepted) {
-        List<PatchStatus> lacking = unfit.stream()
-                .filter(required::contains)
-                .map(this::status)
-                .filter(status -> status.state() == State.MISSING)
-                .toList();
-        List<String> names = lacking.stream().map(PatchStatus::name).toList();
-        if (List.of(Objects.requireNonNullElse(accepted, "").strip().split("\\s*,\\s*"))
-                .containsAll(names)) {
+    /** Refuses a build of Hazelcast that a correction does not fit. Its version is not asked, because a changed jar may give any. */
+    public synchronized void requireCorrections() {
+        Map<String, String> lacking =
+                byReason(unfit.stream().filter(required::contains).map(this::status));
+        if (lacking.isEmpty()) {
             return;
         }
-        StringBuilder message = new StringBuilder("this member would lack corrections on its build of Hazelcast "
-                + BuildInfoProvider.getBuildInfo().getVersion() + ", with which Throughline has not been tested.");
-        byReason(lacking.stream())
-                .forEach((reason, lines) -> message.append("\nThese are missing, because " + reason + ":" + lines));
-        throw new StartRefusedException(message
-                + "\nUse the open-source hazelcast-5.7.0.jar. To accept these faults instead, set the Hazelcast or system property "
-                + RUN_WITHOUT + "=" + String.join(",", names) + " (docs/reference/patches.md)");
+        StringBuilder message = new StringBuilder(
+                "this member does not start, because patches that it needs do not fit its build of Hazelcast "
+                        + BuildInfoProvider.getBuildInfo().getVersion() + ".");
+        lacking.forEach((reason, lines) -> message.append("\nThese are missing, because " + reason + ":" + lines));
+        throw new StartRefusedException(
+                message + "\nUse the open-source hazelcast-5.7.0.jar (docs/reference/patches.md)");
     }
 
     /** A patch that is switched off stays so. */

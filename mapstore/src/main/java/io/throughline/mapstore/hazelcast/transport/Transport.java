@@ -63,9 +63,8 @@ public final class Transport {
     public static Transport of(MemberInternals member, Path file) {
         Transport transport = member.engine().getServiceOrNull(SERVICE_NAME);
         if (transport == null) {
-            throw new StartRefusedException(
-                    file + " has the block security, which a stock or Enterprise member cannot enforce."
-                            + " Start the member on Hazelcast's community edition, with grid-member or Throughline.newHazelcastInstance");
+            throw new StartRefusedException(file + " has the block security, which a stock member cannot enforce."
+                    + " Start the member with grid-member or Throughline.newHazelcastInstance");
         }
         return transport;
     }

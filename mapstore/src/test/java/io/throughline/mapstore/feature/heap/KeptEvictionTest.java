@@ -28,7 +28,6 @@ class KeptEvictionTest {
             IMap<String, String> map = member.getMap("kept");
             EarlyEviction eviction = new EarlyEviction(
                     ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine(),
-                    "kept"::equals,
                     HeapLimits.ofThisJvm(1),
                     grid.meters().counter("evicted by the test"),
                     partition -> {});

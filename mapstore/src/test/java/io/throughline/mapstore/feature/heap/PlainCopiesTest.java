@@ -52,11 +52,7 @@ class PlainCopiesTest {
     void the_heap_guard_keeps_the_row() {
         Counter evicted = grid.meters().counter("evicted by the test");
         EarlyEviction eviction = new EarlyEviction(
-                MemberInternals.of(grid.member(0)).engine(),
-                "notes"::equals,
-                HeapLimits.ofThisJvm(1),
-                evicted,
-                partition -> {});
+                MemberInternals.of(grid.member(0)).engine(), HeapLimits.ofThisJvm(1), evicted, partition -> {});
         await().until(() -> {
             double before = evicted.count();
             map.set("large", "value");

@@ -39,8 +39,7 @@ public final class GridIndexes implements QueryOptimizer {
     }
 
     /**
-     * To be called before the first of the maps is used: a map keeps the index provider that it finds. On a member without a
-     * ThroughlineListener the first map has been created by then, and has Hazelcast's own indexes.
+     * To be called before the first of the maps is used: a map keeps the index provider that it finds.
      *
      * @param others the maps that get such indexes and filters although they are not stored
      * @throws ReflectiveOperationException if this Hazelcast has other fields

@@ -66,9 +66,7 @@ public record ChangesTogether(IMapOpStep hazelcasts) implements IMapOpStep {
             change.setNewValue(Serialization.forHazelcast(value));
             changes.put(
                     arguments.key(change.getKey()),
-                    change.getRecordStore() instanceof GridRecordStore records
-                            ? records.forStore(value, change.getTtl(), change.getMaxIdle())
-                            : value);
+                    GridRecordStore.of(change).forStore(value, change.getTtl(), change.getMaxIdle()));
         }
         removals.forEach(change -> changes.put(arguments.key(change.getKey()), null));
         return changes;

@@ -90,11 +90,7 @@ public enum PutAllTogether implements IMapOpStep {
         entriesOf(state).forEach((key, value) -> {
             Object object = arguments.value(value);
             kept.put(key, Serialization.forHazelcast(object));
-            stored.put(
-                    arguments.key(key),
-                    state.getRecordStore() instanceof GridRecordStore records
-                            ? records.forStore(object, Record.UNSET, Record.UNSET)
-                            : object);
+            stored.put(arguments.key(key), GridRecordStore.of(state).forStore(object, Record.UNSET, Record.UNSET));
         });
         return new Part(arguments, arguments.store().beginStoreAll(stored, StoreArguments.Conditions.NONE), kept);
     }

@@ -5,47 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.impl.MemberImpl;
-import com.hazelcast.instance.BuildInfoProvider;
-import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.impl.JoinRequest;
 import com.hazelcast.internal.cluster.impl.operations.JoinRequestOp;
-import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
 class JoinCheckTest {
-
-    /** Enterprise needs a licence, so the open-source Hazelcast is told to say that it is Enterprise. */
-    @Test
-    void on_enterprise_the_node_extension_can_be_cast_and_the_member_still_names_its_grid(GridDatabase database) {
-        System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
-        System.setProperty(
-                PatchStates.RUN_WITHOUT,
-                Stream.of(Patch.values()).map(Patch::key).collect(Collectors.joining(",")));
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            Node node = ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node;
-            assertThat(node.getNodeExtension()).isInstanceOf(DefaultNodeExtension.class);
-            assertThat(node.getLocalMember().getAttributes()).containsKey("throughline.grid");
-        } finally {
-            System.clearProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE);
-            System.clearProperty(PatchStates.RUN_WITHOUT);
-        }
-    }
 
     @Test
     void the_refusal_of_a_member_that_has_gone_does_not_reach_the_next_one_at_its_address(GridDatabase database)
