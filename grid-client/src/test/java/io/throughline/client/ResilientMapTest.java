@@ -298,8 +298,7 @@ class ResilientMapTest {
                 .filter(line -> line.startsWith("throughline.client."))
                 .toList();
         assertThat(counted.distinct())
-                .as(
-                        "keep what is gone, and add what is new to docs/public/metrics.txt (docs/reference/compatibility.md)")
+                .as("Edit docs/public/metrics.txt, as docs/reference/compatibility.md allows.")
                 .containsExactlyInAnyOrderElementsOf(promised);
     }
 }

@@ -199,8 +199,7 @@ class ConsoleTest {
             collect("structures.", json(get(1, "/console/structures.json")), fields);
             collect("where.", json(get(1, "/console/where.json?map=kv&key=a")), fields);
             assertThat(fields)
-                    .as(
-                            "keep what is gone, and add what is new to docs/public/console.txt (docs/reference/compatibility.md)")
+                    .as("Edit docs/public/console.txt, as docs/reference/compatibility.md allows.")
                     .containsExactlyElementsOf(Files.readAllLines(Path.of("../docs/public/console.txt")));
         });
     }

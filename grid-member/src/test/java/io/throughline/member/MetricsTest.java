@@ -63,8 +63,7 @@ class MetricsTest {
                 .toList();
 
         assertThat(served.distinct())
-                .as(
-                        "keep what is gone, and add what is new to docs/public/metrics.txt (docs/reference/compatibility.md)")
+                .as("Edit docs/public/metrics.txt, as docs/reference/compatibility.md allows.")
                 .containsExactlyInAnyOrderElementsOf(promised);
     }
 
