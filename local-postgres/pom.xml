@@ -29,7 +29,7 @@
 
   <build>
     <plugins>
-      <!-- Servers as an operator makes them, and Patience, for the tests of other modules. -->
+      <!-- Servers as an operator makes them, earlier releases, and Patience, for the tests of other modules. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -38,6 +38,7 @@
             <goals><goal>test-jar</goal></goals>
             <configuration>
               <includes>
+                <include>io/throughline/localpostgres/earlier/*</include>
                 <include>io/throughline/localpostgres/handmade/*</include>
                 <include>io/throughline/localpostgres/patience/*</include>
               </includes>

@@ -79,7 +79,7 @@ class FrozenMemberTest {
 
     @BeforeAll
     void start() throws Exception {
-        folder.keepWhatTheFirstReleaseKnows();
+        folder.keepOnlyTheSimpleMaps();
         Files.writeString(
                 folder.configDirectory().resolve("throughline.yaml"),
                 "  cached: {value-format: text, whole-map-calls: memory}\nmembers: 5\npartitions: 23\n",

@@ -74,8 +74,8 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         removeFrom(directory.resolve("throughline.yaml"), "(?s)migration:.*?(?=shards:)");
     }
 
-    /** Keeps only the first three maps, so that other tests may add maps with newer settings after them. */
-    void keepWhatTheFirstReleaseKnows() {
+    /** Keeps only the first three maps, so that other tests may append maps of their own, and use undeclared ones. */
+    void keepOnlyTheSimpleMaps() {
         removeFrom(configDirectory().resolve("throughline.yaml"), "(?s)  codes:.*");
         removeFrom(configDirectory().resolve("throughline.yaml"), "undeclared-maps: refuse\n");
     }

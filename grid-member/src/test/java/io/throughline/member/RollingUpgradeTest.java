@@ -1,7 +1,6 @@
 package io.throughline.member;
 
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
-import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import io.throughline.admin.move.Mover;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.Secrets;
+import io.throughline.localpostgres.earlier.EarlierRelease;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Secret;
@@ -35,24 +35,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Members of earlier releases and of this one are one cluster for as long as a rolling restart takes. Each release has to be compiled, so CI
- * upgrades only the newest two, and the soak the others.
- */
+/** Members of the newest release and of this version are one cluster for as long as a rolling restart takes. */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("faults")
 class RollingUpgradeTest {
@@ -60,7 +54,8 @@ class RollingUpgradeTest {
     private static final int MEMBERS = 3;
     private static final String DATABASE = "rolling";
     private static final Duration READY_WITHIN = Duration.ofMinutes(2);
-    private static final String LOCKS = """
+    private static final String MAPS = """
+              notes: {value-format: text, semantics: plain}
               __throughline.locks: {key-format: any, value-format: text, semantics: cache, entry-ttl: row, whole-map-calls: refuse}
             """;
 
@@ -84,46 +79,28 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void a_secure_grid_of_0_5_0_serves_locks_and_resilient_clients_of_both_versions_while_it_is_upgraded(
-            @TempDir Path temporary) throws Exception {
-        AtomicLong rounds = new AtomicLong();
-        upgradeUnderResilientClients(EarlierRelease.VERSION_0_5_0.buildIn(temporary), LOCKS, client -> {
-            long round = rounds.incrementAndGet();
-            try (StoredSubsystem subsystem = new StoredSubsystem(client)) {
-                assertThat(subsystem.getAtomicLong("rounds").incrementAndGet()).isEqualTo(round);
-                assertThat(subsystem.getLock("upgrade").lockAndGetFence()).isEqualTo(round);
-                subsystem.getLock("upgrade").unlock();
-            }
-        });
-    }
-
-    @Test
-    void a_secure_grid_of_0_4_0_serves_resilient_clients_of_both_versions_while_it_is_upgraded(@TempDir Path temporary)
+    @Tag("gate")
+    void a_secure_grid_of_0_6_0_serves_locks_and_resilient_clients_of_both_versions_while_it_is_upgraded()
             throws Exception {
-        upgradeUnderResilientClients(EarlierRelease.VERSION_0_4_0.buildIn(temporary), "", client -> {});
-    }
-
-    /** @param atEachStage is called before the upgrade, while the cluster has both versions, and afterwards */
-    private void upgradeUnderResilientClients(
-            List<Path> release, String moreMaps, Consumer<HazelcastInstance> atEachStage) throws Exception {
+        List<Path> release = EarlierRelease.VERSION_0_6_0.classPath();
         TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
         beside.sql("shard-1", DATABASE).update(ResilientClients.CREATE_TABLE);
-        HazelcastInstance client = startSecurely(release, tables, ResilientClients.DECLARATIONS + moreMaps);
+        HazelcastInstance client = startSecurely(release, tables);
         // Members that have just started would cause needless fallbacks.
         Files.writeString(settings(), "fallback: {cache-timeout: 1s}\n", APPEND);
         try (Load load = new Load(client.getMap("kv"));
                 ResilientClients resilient = new ResilientClients(folder, password, client)) {
             resilient.connect(release);
-            atEachStage.accept(client);
+            assertTheCounterAndTheFenceReach(1, client);
             upgradeOneMemberAndMovePartitions(client, tables);
-            atEachStage.accept(client);
+            assertTheCounterAndTheFenceReach(2, client);
             resilient.connectTodays();
             resilient.takeTurns();
             resilient.fallBackFrom(members.get(0));
             resilient.fallBackFrom(members.get(1));
 
             upgradeTheOtherMembers(client, tables);
-            atEachStage.accept(client);
+            assertTheCounterAndTheFenceReach(3, client);
             resilient.takeTurns();
 
             takeOneMemberBack(release, client, tables);
@@ -133,136 +110,19 @@ class RollingUpgradeTest {
         }
     }
 
-    @Test
-    @Tag("soak")
-    void a_secure_grid_of_0_3_0_serves_each_kind_of_map_and_moves_partitions_while_it_is_upgraded(
-            @TempDir Path temporary) throws Exception {
-        TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
-        HazelcastInstance client = startSecurely(EarlierRelease.VERSION_0_3_0.buildIn(temporary), tables, "");
-        try (Load load = new Load(client.getMap("kv"))) {
-            upgradeOneMemberAndMovePartitions(client, tables);
-            upgradeTheOtherMembers(client, tables);
-            load.assertAllWritten();
-        } finally {
-            client.shutdown();
-        }
-    }
-
-    @Test
-    @Tag("soak")
-    void a_grid_of_earlier_releases_is_restarted_member_by_member(@TempDir Path temporary) throws Exception {
-        List<Path> firstRelease = EarlierRelease.FIRST.buildIn(temporary);
-        List<Path> version010 = EarlierRelease.VERSION_0_1_0.buildIn(temporary);
-        folder.keepWhatTheFirstReleaseKnows();
-        start(firstRelease);
-        HazelcastInstance client = client();
-        try (Load load = new Load(client.getMap("kv"))) {
-            IMap<String, String> kv = client.getMap("kv");
-            writeAndRead(kv);
-
-            restart(1, folder.member(1));
-            writeAndRead(kv);
-            restart(2, folder.member(2).classPath(firstRelease)); // it failed, before its turn had come
-            writeAndRead(kv);
-            restart(3, folder.member(3).classPath(firstRelease)); // let in by the oldest, which is a new one
-            writeAndRead(kv);
-            restart(2, folder.member(2).classPath(version010)); // three versions are in the cluster now
-            writeAndRead(kv);
-            restart(3, folder.member(3));
-            writeAndRead(kv);
-            restart(1, folder.member(1)); // let in by the oldest, which is of version 0.1.0
-            writeAndRead(kv);
-            restart(2, folder.member(2));
-            writeAndRead(kv);
-
-            load.assertAllWritten();
-            kv.evictAll();
-            assertThat(kv.getAll(written.keySet())).isEqualTo(written);
-        } finally {
-            client.shutdown();
-        }
-    }
-
-    /** Releases before 0.2.0 refuse these maps, so they cannot be part of the other test's cluster. */
-    @Test
-    @Tag("soak")
-    void a_grid_of_0_2_0_serves_each_kind_of_table_while_it_is_upgraded(@TempDir Path temporary) throws Exception {
-        List<Path> version020 = EarlierRelease.VERSION_0_2_0.buildIn(temporary);
-        TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
-        folder.keepWhatTheFirstReleaseKnows();
-        tables.declareIn(settings());
-        start(version020);
-        HazelcastInstance client = client();
-        try (Load load = new Load(client.getMap("kv"))) {
-            tables.write(client);
-            for (int number = 1; number <= MEMBERS; number++) {
-                assertThat(enable().obstacles()).anyMatch(obstacle -> obstacle.contains("run an earlier release"));
-                restart(number, folder.member(number));
-                tables.assertWritten(client);
-                tables.write(client);
-                tables.assertWritten(client);
-                tables.assertChangesBySqlAreSeen(client);
-                assertEachMemberOffersItsPages(client);
-            }
-            enable().apply();
-            tables.write(client);
-            tables.assertWritten(client);
-            load.assertAllWritten();
-        } finally {
-            client.shutdown();
-        }
-        members.forEach(MemberProcess::kill);
-        MemberProcess earlier = folder.member(1).classPath(version020).start();
-        members.add(earlier);
-        assertThat(earlier.exitCode()).succeedsWithin(PATIENCE).isEqualTo(69);
-        assertThat(earlier.log()).content().contains("upgrade this program");
-    }
-
-    /** It would keep its copies after a promotion. Member 1 migrates the schema, on which member 3 then starts. */
-    @Test
-    @Tag("soak")
-    void a_frozen_backup_of_0_3_0_is_waited_for(@TempDir Path temporary) throws Exception {
-        List<Path> version030 = EarlierRelease.VERSION_0_3_0.buildIn(temporary);
-        members.add(folder.member(2).classPath(version030).start().awaitJoined(READY_WITHIN));
-        members.add(0, folder.member(1).start().awaitJoined(READY_WITHIN));
-        members.add(folder.member(3).classPath(version030).start());
-        awaitReady();
-        HazelcastInstance client = client();
-        try {
-            IMap<String, String> kv = client.getMap("kv");
-            writeAndRead(kv);
-            String key = written.keySet().stream()
-                    .filter(each -> members.get(0)
-                            .address()
-                            .endsWith(":"
-                                    + client.getPartitionService()
-                                            .getPartition(each)
-                                            .getOwner()
-                                            .getAddress()
-                                            .getPort()))
-                    .findFirst()
-                    .orElseThrow();
-
-            members.get(2).pause();
-            CompletableFuture<Void> put = kv.setAsync(key, "waits").toCompletableFuture();
-            await().during(Duration.ofSeconds(2)).until(() -> !put.isDone());
-            members.get(2).resume();
-
-            assertThat(put).succeedsWithin(PATIENCE);
-            assertThat(beside.sql("shard-1", DATABASE)
-                            .count("SELECT count(*) FROM throughline.backup_claim WHERE excused"))
-                    .isZero();
-        } finally {
-            client.shutdown();
+    private static void assertTheCounterAndTheFenceReach(long round, HazelcastInstance client) {
+        try (StoredSubsystem subsystem = new StoredSubsystem(client)) {
+            assertThat(subsystem.getAtomicLong("rounds").incrementAndGet()).isEqualTo(round);
+            assertThat(subsystem.getLock("upgrade").lockAndGetFence()).isEqualTo(round);
+            subsystem.getLock("upgrade").unlock();
         }
     }
 
     /** Returns a client that is logged in as the administrator. */
-    private HazelcastInstance startSecurely(List<Path> release, TablesOfEachKind tables, String moreMaps)
-            throws Exception {
+    private HazelcastInstance startSecurely(List<Path> release, TablesOfEachKind tables) throws Exception {
         assertHasOnlyItsOwnClasses(release);
-        folder.keepWhatTheFirstReleaseKnows();
-        Files.writeString(settings(), moreMaps + "  notes: {value-format: text, semantics: plain}\n", APPEND);
+        folder.keepOnlyTheSimpleMaps();
+        Files.writeString(settings(), ResilientClients.DECLARATIONS + MAPS, APPEND);
         tables.declareIn(settings());
         ClientConfig administrator = grid.secureWith(release, password);
         start(release);
@@ -291,7 +151,7 @@ class RollingUpgradeTest {
         changeThePlainMap(client);
     }
 
-    /** The others have sent each other batched backups. They must send single ones to this member, which logs an unknown type otherwise. */
+    /** The member would log each message of the others whose type it does not know. */
     private void takeOneMemberBack(List<Path> release, HazelcastInstance client, TablesOfEachKind tables) {
         restart(3, folder.member(3).classPath(release));
         tables.assertWritten(client);
@@ -375,19 +235,6 @@ class RollingUpgradeTest {
         members.forEach(member -> member.awaitReady(PATIENCE));
     }
 
-    private void writeAndRead(IMap<String, String> kv) {
-        for (int i = 0; i < 100; i++) {
-            String key = "key-" + i;
-            String value = "value-" + written.size() + "-" + members;
-            kv.set(key, value);
-            written.put(key, value);
-            assertThat(kv.get(key)).isEqualTo(value);
-        }
-        kv.remove("key-0");
-        written.remove("key-0");
-        assertThat(kv.getAll(written.keySet())).isEqualTo(written);
-    }
-
     /** Callers that put and get again and again, whatever is restarted meanwhile, and leave the members time to start. */
     private static final class Load implements AutoCloseable {
 
@@ -435,9 +282,5 @@ class RollingUpgradeTest {
             ended = true;
             callers.shutdown();
         }
-    }
-
-    private HazelcastInstance client() {
-        return HazelcastClient.newHazelcastClient(SharedGrid.clientConfig(folder));
     }
 }

@@ -1,13 +1,18 @@
 package io.throughline.member;
 
 import static java.nio.file.StandardOpenOption.APPEND;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.client.config.ClientConfig;
 import io.throughline.localpostgres.Shard;
 import io.throughline.tls.GridTls;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -27,15 +32,15 @@ record SeparateGrid(SharedGrid beside, String database, GridFolder folder) imple
         return new SeparateGrid(beside, database, folder);
     }
 
-    /** Has a release make the certificates and the roles, and returns the settings of a client that logs in as its administrator. */
-    ClientConfig secureWith(List<Path> release, String password) throws IOException, InterruptedException {
+    /** Has the program on a class path make the certificates and the roles, and returns the settings of a client that logs in as its administrator. */
+    ClientConfig secureWith(List<Path> classPath, String password) throws IOException, InterruptedException {
         String config = "--config=" + folder.configDirectory();
         Path passwordFile = Files.createTempFile(folder.path(), "administrator", ".password");
         Files.writeString(passwordFile, password);
         Files.writeString(folder.configDirectory().resolve("throughline.yaml"), "security: {mode: require}\n", APPEND);
-        EarlierRelease.gridMember(release, "certificates", config);
-        EarlierRelease.gridMember(
-                release,
+        gridMember(classPath, "certificates", config);
+        gridMember(
+                classPath,
                 "users",
                 "setup",
                 config,
@@ -47,6 +52,20 @@ record SeparateGrid(SharedGrid beside, String database, GridFolder folder) imple
                 folder.configDirectory().resolve("tls/ca.pem"),
                 "throughline_admin",
                 password);
+    }
+
+    private static void gridMember(List<Path> classPath, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath.stream().map(Path::toString).collect(joining(File.pathSeparator)),
+                MemberCommand.class.getName()));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     @Override

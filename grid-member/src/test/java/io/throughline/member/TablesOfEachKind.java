@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** One map for each kind of table that version 0.2.0 added, and what a test has written to them. Not thread-safe. */
+/** One map for each kind of table besides the simple ones, and what a test has written to them. Not thread-safe. */
 final class TablesOfEachKind {
 
     private static final String MAPS = """

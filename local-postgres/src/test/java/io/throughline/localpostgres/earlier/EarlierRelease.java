@@ -1,10 +1,14 @@
-package io.throughline.member;
+package io.throughline.localpostgres.earlier;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.throughline.localpostgres.folder.Tree;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,18 +19,27 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
-/** An earlier release, compiled from the repository's history with today's libraries and none of today's own classes. */
-enum EarlierRelease {
-    FIRST("6f123ea"),
-    VERSION_0_1_0("25e2933"),
-    VERSION_0_2_0("d63f366"),
-    VERSION_0_3_0("d2d19a36"),
-    VERSION_0_4_0("447b7c67"),
-    VERSION_0_5_0("3eb94ebe");
+/** An earlier release, compiled from the repository's history with today's libraries and none of today's own classes. Thread-safe. */
+public enum EarlierRelease {
+    /** The last release whose members may not share a cluster with today's. */
+    VERSION_0_5_0("3eb94ebe"),
+    VERSION_0_6_0("12f44c8a");
 
-    /** The modules that a member has been made of in any release, and the resilient client. Each release has only some of them. */
-    private static final List<String> MODULES =
-            List.of("grid-tls", "grid-core", "mapstore", "grid-admin", "grid-member", "resilient-map");
+    /** The modules of a member, of the resilient client and of {@code ./grid}. */
+    private static final List<String> MODULES = List.of(
+            "grid-tls",
+            "grid-core",
+            "mapstore",
+            "grid-admin",
+            "grid-member",
+            "resilient-map",
+            "local-postgres",
+            "local-members",
+            "grid-cli");
+
+    /** The tests of all modules share this folder, so a release is compiled once until {@code mvn clean}. */
+    private static final Path BUILDS =
+            Path.of("../target/earlier-releases").toAbsolutePath().normalize();
 
     private final String commit;
 
@@ -34,32 +47,50 @@ enum EarlierRelease {
         this.commit = commit;
     }
 
-    /** Returns a class path. */
-    List<Path> buildIn(Path parent) throws IOException, InterruptedException {
-        Path sources = Files.createDirectories(parent.resolve(commit + "/sources"));
-        Path classes = Files.createDirectories(parent.resolve(commit + "/classes"));
+    /** Returns the release's classes and the libraries of the calling test. The first call compiles the release. */
+    public synchronized List<Path> classPath() throws IOException, InterruptedException {
         List<Path> libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .filter(EarlierRelease::isLibrary)
                 .toList();
-
-        checkOut(sources);
-        compile(sources, libraries, classes);
-        for (String module : MODULES) {
-            copy(sources.resolve(module + "/src/main/resources"), classes);
+        Path classes = Files.createDirectories(BUILDS).resolve(commit);
+        try (FileChannel otherJvms = FileChannel.open(BUILDS.resolve(commit + ".lock"), CREATE, WRITE)) {
+            otherJvms.lock();
+            if (!Files.exists(classes)) {
+                build(libraries, classes);
+            }
         }
-        copy(sources.resolve("sql"), classes.resolve("io/throughline/sql"));
-        copy(sources.resolve("config"), classes.resolve("io/throughline/member/config"));
         return Stream.concat(Stream.of(classes), libraries.stream()).toList();
     }
 
-    /** Runs a command of {@code grid-member} from a class path of {@link #buildIn}. */
-    static void gridMember(List<Path> release, String... arguments) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(
-                java, "-XX:TieredStopAtLevel=1", "-cp", joined(release), "io.throughline.member.MemberCommand"));
-        command.addAll(List.of(arguments));
-        run(command.toArray(String[]::new));
+    /** Writes all files of the release's commit into a folder, and returns that folder. */
+    public Path checkOut(Path folder) throws IOException, InterruptedException {
+        assumeTrue(
+                new ProcessBuilder("git", "cat-file", "-e", commit).start().waitFor() == 0,
+                "a shallow clone lacks commit " + commit);
+        Path archive = Files.createDirectories(folder).resolve("sources.tar").toAbsolutePath();
+        run("git", "-C", "..", "archive", "-o", archive.toString(), commit);
+        run("tar", "-xf", archive.toString(), "-C", folder.toString());
+        Files.delete(archive);
+        return folder;
+    }
+
+    /** The classes get their place last, so a build that was interrupted is never used. */
+    private void build(List<Path> libraries, Path place) throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory(BUILDS, "unfinished-");
+        try {
+            Path sources = checkOut(work.resolve("sources"));
+            Path classes = Files.createDirectory(work.resolve("classes"));
+            compile(sources, libraries, classes);
+            for (String module : MODULES) {
+                copy(sources.resolve(module + "/src/main/resources"), classes);
+            }
+            copy(sources.resolve("sql"), classes.resolve("io/throughline/sql"));
+            copy(sources.resolve("config"), classes.resolve("io/throughline/member/config"));
+            Files.move(classes, place);
+        } finally {
+            Tree.delete(work);
+        }
     }
 
     /** Looks into the jar, because its name and its place depend on the modules and on how Maven was called. */
@@ -72,15 +103,6 @@ enum EarlierRelease {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private void checkOut(Path sources) throws IOException, InterruptedException {
-        assumeTrue(
-                new ProcessBuilder("git", "cat-file", "-e", commit).start().waitFor() == 0,
-                "a shallow clone lacks commit " + commit);
-        String archive = sources.resolveSibling("sources.tar").toAbsolutePath().toString();
-        run("git", "-C", "..", "archive", "-o", archive, commit);
-        run("tar", "-xf", archive, "-C", sources.toString());
     }
 
     private void compile(Path sources, List<Path> libraries, Path classes) throws IOException {
@@ -110,7 +132,7 @@ enum EarlierRelease {
         }
     }
 
-    /** Returns nothing for a folder that the release lacks. */
+    /** Returns nothing for a module without resources. */
     private static List<Path> filesIn(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return List.of();
