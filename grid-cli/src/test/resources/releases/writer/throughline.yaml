@@ -20,7 +20,7 @@ semantics: cache
 speed-ups: {stacked-stores: true, early-loads: true, direct-hits: true, shared-commits: true, store-pool: true,
   coalesced-writes: true, inline-backup-acks: true, prompt-migrations: true, combined-processors: true,
   combined-writes: true, gathered-hits: true, member-reads: true, stacked-put-all: true, member-evictions: true,
-  gathered-misses: true}
+  gathered-misses: true, gathered-writes: true}
 management-center-writes: false
 console: {enabled: true, show-values: true}
 connections: {pool-size: 6, connect-timeout: 3s, socket-timeout: 6s, start-timeout: 1m, tls: prefer, channel-binding: prefer}

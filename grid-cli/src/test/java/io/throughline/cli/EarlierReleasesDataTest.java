@@ -1,6 +1,7 @@
 package io.throughline.cli;
 
 import static io.throughline.localpostgres.patience.Patience.await;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -32,6 +33,7 @@ import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.statement.Receipts;
+import io.throughline.member.MemberCommand;
 import io.throughline.tls.GridTls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,14 +67,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. CI opens each
- * stored format, and the soak runs the remaining pairs of test and release.
+ * This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. Each test
+ * follows the procedure that works from every release: everything has stopped, then {@code grid-member migrate} runs, and a member starts.
+ * CI opens each release, and the soak runs the remaining pairs of test and release.
  */
 @ExtendWith(Grids.class)
 @Tag("slow")
 class EarlierReleasesDataTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");
+    private static final String NEWEST = "0.6.0";
     private static final String DATABASE = "earlier_release";
 
     /** Or the next one that is free. */
@@ -103,7 +107,14 @@ class EarlierReleasesDataTest {
 
     private void open(Path stored) throws IOException, SQLException {
         restore(stored);
+        assertThat(MemberCommand.commandLine()
+                        .execute("migrate", "--config=" + directory.config(), "--password-file=" + ownersPassword()))
+                .isZero();
         startMember();
+    }
+
+    private Path ownersPassword() {
+        return beside.postgres().resolve("secrets/throughline_owner.password");
     }
 
     /** Puts the stored rows on the shards of the grid that runs, and gives the stored files the addresses of those shards. */
@@ -111,10 +122,7 @@ class EarlierReleasesDataTest {
         GridState state = beside.existingState();
         Files.createDirectories(directory.config());
         String yaml = Files.readString(stored.resolve("throughline.yaml"))
-                .replace(
-                        "database: {",
-                        "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
-                                + "database: {name: " + DATABASE + ", ")
+                .replace("database: {", "database: {name: " + DATABASE + ", ")
                 .replace("../postgres", beside.postgres().toString());
         for (GridState.Shard shard : state.shards()) {
             sql(shard, "throughline", "CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
@@ -167,15 +175,26 @@ class EarlierReleasesDataTest {
     }
 
     @Test
-    void the_simple_maps_of_0_5_0_are_read_written_audited_exported_and_imported() throws IOException, SQLException {
-        is_read_written_audited_exported_and_imported("0.5.0");
+    @Tag("gate")
+    void the_simple_maps_of_0_6_0_are_read_written_audited_exported_and_imported() throws IOException, SQLException {
+        is_read_written_audited_exported_and_imported(NEWEST);
     }
 
     @Test
-    void each_kind_of_table_of_0_5_0_is_read_exported_and_imported() throws IOException, SQLException {
-        each_kind_of_table_is_read_exported_and_imported("0.5.0");
+    @Tag("gate")
+    void each_kind_of_table_of_0_6_0_is_read_exported_and_imported() throws IOException, SQLException {
+        each_kind_of_table_is_read_exported_and_imported(NEWEST);
         assertDeliveriesAreKept();
         assertThePlainMapIsKept();
+    }
+
+    @Test
+    @Tag("gate")
+    void a_secure_grid_of_0_6_0_keeps_its_rights_its_moved_partitions_and_its_locks(@Secure SharedGrid secure)
+            throws IOException, SQLException {
+        assertTheSecureGridIsKept(NEWEST, secure);
+        assertDeliveries();
+        assertCountersAndFencesGoOn();
     }
 
     @Test
@@ -187,8 +206,19 @@ class EarlierReleasesDataTest {
     }
 
     @Test
+    @Tag("gate")
+    void the_counters_and_fences_of_0_6_0_go_on_from_its_rows_and_from_its_export() throws IOException, SQLException {
+        assertTheLocksMapIsKept(NEWEST);
+    }
+
+    @Test
+    @Tag("soak")
     void the_counters_and_fences_of_0_5_0_go_on_from_its_rows_and_from_its_export() throws IOException, SQLException {
-        open("0.5.0");
+        assertTheLocksMapIsKept("0.5.0");
+    }
+
+    private void assertTheLocksMapIsKept(String release) throws IOException, SQLException {
+        open(release);
         assertThat(exported(LocksMap.NAME)).isEqualTo(stored(LocksMap.NAME));
         assertCountersAndFencesGoOn();
 
@@ -207,10 +237,16 @@ class EarlierReleasesDataTest {
         lock.unlock();
     }
 
-    /** A member purges receipts that are older than a minute, so the test gives them a later date first. */
-    @Test
-    void the_receipts_of_0_5_0_still_tell_which_attempts_were_accepted() throws IOException, SQLException {
-        restore(RELEASES.resolve("0.5.0"));
+    /**
+     * A member purges receipts that are older than a minute, so the test gives them a later date first. This member has a {@code migration}
+     * section, and migrates the shards itself.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.5.0", NEWEST})
+    void receipts_still_tell_which_attempts_were_accepted(String release) throws IOException, SQLException {
+        restore(RELEASES.resolve(release));
+        Files.writeString(
+                directory.throughlineYaml(), "migration: {password-file: '" + ownersPassword() + "'}\n", APPEND);
         GridState.Shard shard = beside.existingState().shards().get(0);
         long tomorrow = Instant.now().plus(Duration.ofDays(1)).toEpochMilli();
         sql(shard, DATABASE, "UPDATE throughline.receipt SET taken_at = " + tomorrow);
@@ -226,7 +262,7 @@ class EarlierReleasesDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"6f123ea", "0.4.0"})
+    @ValueSource(strings = {"6f123ea", "0.1.0"})
     void is_read_written_audited_exported_and_imported(String release) throws IOException, SQLException {
         open(release);
         for (String map : MAPS) {
@@ -265,7 +301,7 @@ class EarlierReleasesDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
     @Tag("soak")
     void the_releases_in_between_are_read_written_audited_exported_and_imported(String release)
             throws IOException, SQLException {
@@ -273,7 +309,7 @@ class EarlierReleasesDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.4.0"})
+    @ValueSource(strings = "0.2.0")
     void each_kind_of_table_is_read_exported_and_imported(String release) throws IOException, SQLException {
         open(release);
         assertEntriesOfEachKind();
@@ -294,10 +330,12 @@ class EarlierReleasesDataTest {
         assertChangesBySqlAreSeen();
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
     @Tag("soak")
-    void each_kind_of_table_of_0_3_0_is_read_exported_and_imported() throws IOException, SQLException {
-        each_kind_of_table_is_read_exported_and_imported("0.3.0");
+    void each_kind_of_table_of_the_releases_in_between_is_read_exported_and_imported(String release)
+            throws IOException, SQLException {
+        each_kind_of_table_is_read_exported_and_imported(release);
     }
 
     @Test
@@ -329,11 +367,14 @@ class EarlierReleasesDataTest {
         assertThePlainMapIsKept();
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
     @Tag("soak")
-    void a_plain_map_of_0_4_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
-        open("0.4.0");
+    void the_plain_map_and_the_deliveries_of_the_releases_in_between_are_kept(String release)
+            throws IOException, SQLException {
+        open(release);
         assertThePlainMapIsKept();
+        assertDeliveriesAreKept();
     }
 
     private void assertThePlainMapIsKept() throws IOException {
@@ -347,6 +388,7 @@ class EarlierReleasesDataTest {
     }
 
     @Test
+    @Tag("soak")
     void a_secure_grid_of_0_4_0_keeps_its_rights_and_its_moved_partitions(@Secure SharedGrid secure)
             throws IOException, SQLException {
         assertTheSecureGridIsKept("0.4.0", secure);

@@ -3,6 +3,7 @@ package io.throughline.torture.backup;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.localpostgres.earlier.EarlierRelease;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.torture.docs.Page;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/operations/backup.md with the page's own commands, while an application keeps writing. */
 @Tag("slow")
@@ -30,7 +32,7 @@ class BackupPageTest {
     @Tag("gate")
     void a_shard_is_restored_to_the_moment_before_a_mistake() throws IOException {
         try (Site site = new Site(1)) {
-            startGrid(site);
+            startGrid(site, restore);
             try (Application application = new Application(site.members(), site.folder())) {
                 Instant target = backUpAndMakeAMistake(site, application);
                 restoreShard(site, application, target);
@@ -42,7 +44,7 @@ class BackupPageTest {
     @Tag("soak")
     void the_whole_page_brings_back_what_a_mistake_destroyed() throws IOException {
         try (Site site = new Site(3)) {
-            startGrid(site);
+            startGrid(site, restore);
             try (Application application = new Application(site.members(), site.folder())) {
                 Instant target = backUpAndMakeAMistake(site, application);
                 assertThat(site.run(page.blocksOf("Rehearse"))).contains("throughline.kv.entries");
@@ -55,8 +57,44 @@ class BackupPageTest {
         assertThat(page.unread()).containsExactly("With Patroni or Compose");
     }
 
+    /** The release's own page, scripts and commands set up the shard and fill the repository. */
+    @Test
+    void a_backup_of_0_6_0_is_restored_and_served(@TempDir Path temporary) throws IOException, InterruptedException {
+        Path checkout = EarlierRelease.VERSION_0_6_0.checkOut(temporary);
+        Page earlierPage = new Page(checkout.resolve("docs/operations/backup.md"));
+        try (Site site = new Site(1)) {
+            site.beginWith(checkout, EarlierRelease.VERSION_0_6_0.classPath());
+            startGrid(site, Site.steps(earlierPage.blocksOf("Restore a shard")));
+            site.run(earlierPage.blocksOf("Set up archiving"));
+            site.onOperatorsMachine("""
+                    until grid status --config "$GRID"; do sleep 1; done
+                    grid put kv first 'in the backup' --config "$GRID"
+                    """);
+            site.run(earlierPage.blocksOf("Take a backup"));
+            long backedUp = Instant.now().getEpochSecond();
+            site.onOperatorsMachine("grid put kv second 'in the archive' --config \"$GRID\"");
+            await("a second has begun since the backup")
+                    .until(() -> Instant.now().getEpochSecond() > backedUp);
+            site.target(Application.MOMENT.format(Instant.now()));
+            site.query(site.primary(), "UPDATE kv.entries SET value = 'a mistake'");
+            site.on(site.primary(), "pgbackrest check");
+
+            site.upgrade();
+            assertThat(site.run(restore)).contains("The last commit replayed was at");
+
+            assertThat(site.onOperatorsMachine("""
+                    until grid status --config "$GRID"; do sleep 1; done
+                    grid get kv first --config "$GRID"
+                    grid get kv second --config "$GRID"
+                    grid put kv third today --config "$GRID"
+                    """)).contains("in the backup", "in the archive");
+            site.run(page.blocksOf("Take a backup"));
+            assertThat(site.on(site.primary(), "pgbackrest info")).containsPattern("(?s)full backup.*full backup");
+        }
+    }
+
     /** Members are first started the same way as after a restore. */
-    private void startGrid(Site site) throws IOException {
+    private static void startGrid(Site site, List<String> restore) throws IOException {
         site.makeServers();
         site.run(List.of(with("grid-member init", restore), with("member_service start", restore)));
         site.onOperatorsMachine("until grid status --config \"$GRID\"; do sleep 1; done");

@@ -24,8 +24,10 @@ import java.util.stream.Stream;
  * Runs the manual's commands in one folder.
  *
  * @param path the folders of programs that are not in {@code /usr/bin}, separated by colons
+ * @param checkout has the scripts that {@link #install} copies
+ * @param classPath has the commands {@code grid} and {@code grid-member}
  */
-record Shell(Path folder, String path) {
+record Shell(Path folder, String path, Path checkout, List<Path> classPath) {
 
     /** A standby's postgresql.conf is a copy of the primary's, so the port is given at each start. */
     private static final String FUNCTIONS = """
@@ -46,6 +48,17 @@ record Shell(Path folder, String path) {
             }
             """.formatted(GridMain.class.getName(), MemberCommand.class.getName());
 
+    /** Runs today's scripts and commands. */
+    Shell(Path folder, String path) {
+        this(
+                folder,
+                path,
+                Path.of(".."),
+                Stream.of(System.getProperty("java.class.path").split(":"))
+                        .map(Path::of)
+                        .toList());
+    }
+
     static Path debianPrograms() {
         Path programs = HandMadeServer.installedPrograms();
         assumeTrue(
@@ -60,7 +73,7 @@ record Shell(Path folder, String path) {
         withJava("""
                 tar -c -C "$CHECKOUT" config/{patroni,etcd} docker/{patroni,pgbackrest,etcd,secrets} -C release bin/grid-restore | tar -x
                 chmod -R a+rX bin config docker
-                """, Map.of("CHECKOUT", Path.of("..").toAbsolutePath().toString()));
+                """, Map.of("CHECKOUT", checkout.toAbsolutePath().toString()));
     }
 
     /** Runs a script as PostgreSQL's system user, and returns what it has printed. */
@@ -81,16 +94,14 @@ record Shell(Path folder, String path) {
     String withJava(String script, Map<String, String> more) throws IOException {
         Map<String, String> names = new HashMap<>(more);
         names.put("JAVA", System.getProperty("java.home") + "/bin/java");
-        names.put("CLASSPATH", classPath());
+        names.put(
+                "CLASSPATH",
+                classPath.stream()
+                        .map(entry -> entry.toAbsolutePath().toString())
+                        .collect(joining(":")));
         names.put("JAVA_FLAGS", String.join(" ", JvmFlags.member()) + " -Xmx512m -XX:TieredStopAtLevel=1");
         names.put("GRID", folder + "/grid");
         return run(List.of("bash", "-c", FUNCTIONS + script), names, script);
-    }
-
-    private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(":"))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(joining(":"));
     }
 
     private String run(List<String> command, Map<String, String> names, String script) throws IOException {

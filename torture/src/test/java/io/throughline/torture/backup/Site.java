@@ -26,15 +26,27 @@ final class Site implements AutoCloseable {
 
     private final Path programs = Shell.debianPrograms();
     private final Path folder = TemporaryFolder.create("backup-page-");
-    private final Shell shell = new Shell(folder, programs.toString());
     private final PortClaims ports = new PortClaims();
     private final List<Integer> freePorts = ports.take(2 * MACHINES + 1, List.of(), FIRST_MEMBER_PORT);
     private final List<HandMadeServer> servers = new ArrayList<>();
     private final int members;
+    private Shell shell = new Shell(folder, programs.toString());
     private String target = "";
 
     Site(int members) {
         this.members = members;
+    }
+
+    /** Has {@link #makeServers} install an earlier release, whose scripts and commands then run until {@link #upgrade}. */
+    void beginWith(Path checkout, List<Path> classPath) {
+        shell = new Shell(folder, programs.toString(), checkout, classPath);
+    }
+
+    /** Replaces the installed release by today's version. It restarts nothing. */
+    void upgrade() throws IOException {
+        shell.withJava("rm -r bin config docker", Map.of());
+        shell = new Shell(folder, programs.toString());
+        shell.install();
     }
 
     /** Makes the servers, and has {@code init} prepare the first. The others are cloned as new servers are after a restore. */
