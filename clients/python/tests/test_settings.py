@@ -192,6 +192,14 @@ def test_a_file_in_an_old_code_page_is_refused_with_its_line_and_the_way_out(tmp
         Settings.read(file)
 
 
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])
+def test_utf_16_without_a_mark_is_refused_with_the_way_out(tmp_path: Path, encoding: str):
+    file = tmp_path / "throughline.yaml"
+    file.write_bytes(GOOD.encode(encoding))
+    with pytest.raises(throughline.SettingsError, match="without a byte order mark does; save the file as UTF-8"):
+        Settings.read(file)
+
+
 def test_a_password_that_others_can_read_is_refused(tmp_path: Path):
     password = tmp_path / "password"
     password.write_text("a secret\n")

@@ -10,13 +10,16 @@ def decoded(content: bytes) -> str:
     utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     encoding = "utf-16" if utf_16 else "utf-8-sig"
     try:
-        return content.decode(encoding)
+        text = content.decode(encoding)
     except UnicodeDecodeError as error:
         line = len(_lines(error.object[: error.start].decode(encoding, "ignore")))
         raise ValueError(
             f"line {line} isn't {'UTF-16' if utf_16 else 'UTF-8'} text; save the file as UTF-8, or convert it,"
             " by iconv -f WINDOWS-1252 -t UTF-8 for example"
         ) from error
+    if "\0" in text:
+        raise ValueError("it has zero bytes, as UTF-16 without a byte order mark does; save the file as UTF-8")
+    return text
 
 
 def _lines(text: str) -> list[str]:

@@ -12,6 +12,7 @@ import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.config.text.SettingsText;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.YamlText;
 import io.throughline.member.init.DropIn;
@@ -21,9 +22,6 @@ import io.throughline.member.init.SecurityText;
 import io.throughline.member.process.MemberStartException;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -141,7 +139,7 @@ public final class GridFiles {
             Files.createDirectories(directory.config());
             Path settings = directory.throughlineYaml();
             boolean isNew = !Files.exists(settings);
-            String yaml = isNew ? BEGIN + "\n" + END + MAPS : decoded(settings);
+            String yaml = isNew ? BEGIN + "\n" + END + MAPS : SettingsText.read(settings);
             WholeFile.replace(settings, change.apply(yaml, isNew));
         } catch (GridConfigException | MemberStartException e) {
             throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
@@ -154,7 +152,7 @@ public final class GridFiles {
 
     public boolean isDropIn() {
         try {
-            return DropIn.isSetIn(decoded(directory.throughlineYaml()));
+            return DropIn.isSetIn(SettingsText.read(directory.throughlineYaml()));
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, directory.throughlineYaml() + " cannot be read: " + e, e);
         }
@@ -163,7 +161,7 @@ public final class GridFiles {
     /** Turns a throughline.yaml as {@code grid-member init} writes it into one whose number of members {@code up} renews. */
     void adopt(int members) throws IOException {
         Path settings = directory.throughlineYaml();
-        String yaml = decoded(settings);
+        String yaml = SettingsText.read(settings);
         renewMembers(
                 members,
                 yaml.contains(END)
@@ -225,7 +223,7 @@ public final class GridFiles {
         Pattern old = Pattern.compile(
                 moves.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|", "(", ")\\b")));
         Path file = directory.hazelcastYaml();
-        YamlText moved = new YamlText(file.toString(), decoded(file))
+        YamlText moved = new YamlText(file.toString(), SettingsText.read(file))
                 .replacing(
                         text -> old.matcher(text).replaceAll(found -> moves.get(found.group())),
                         "List the members " + members + " in it");
@@ -236,7 +234,7 @@ public final class GridFiles {
     private record Yours(String above, String below) {}
 
     private Yours yoursIn(Path file) throws IOException {
-        String text = decoded(file);
+        String text = SettingsText.read(file);
         int end = text.indexOf(END);
         if (end < 0) {
             throw new CommandFailed(
@@ -249,29 +247,12 @@ public final class GridFiles {
         return new Yours(text.substring(0, Math.max(0, text.indexOf(BEGIN))), text.substring(end + END.length()));
     }
 
-    /** With the encodings and line ends that members read it with, whichever editor has saved it. */
-    static String decoded(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        boolean utf16 = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFE + 0xFF;
-        try {
-            return (utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replace("\uFEFF", "")
-                    .replaceAll("\r\n?", "\n");
-        } catch (CharacterCodingException e) {
-            new GridConfigReader().read(file); // refuses it as well, and names the line
-            throw e;
-        }
-    }
-
     /**
      * Once shards can come and go, the file says which belong to the grid. Local servers may be left from an unfinished {@code shards add},
      * and a shard may be on other servers.
      */
     private static String addresses(Path settings, List<ShardConfig> local) throws IOException {
-        String yaml = Files.exists(settings) ? decoded(settings) : "";
+        String yaml = Files.exists(settings) ? SettingsText.read(settings) : "";
         Matcher key = RESHARDING.matcher(yaml);
         boolean resharding = key.find();
         List<ShardConfig> shards = resharding

@@ -4,6 +4,7 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.config.text.SettingsText;
 import io.throughline.member.init.PostgresUrl;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public record ShardFiles(GridDirectory directory, Path throughlineYaml) {
     }
 
     public boolean differs(UnaryOperator<String> edit) throws IOException {
-        String yaml = GridFiles.decoded(throughlineYaml);
+        String yaml = SettingsText.read(throughlineYaml);
         return !edit.apply(yaml).equals(yaml);
     }
 
@@ -52,7 +53,7 @@ public record ShardFiles(GridDirectory directory, Path throughlineYaml) {
             return;
         }
         Map<String, PostgresUrl> urls = rememberedUrls();
-        WholeFile.write(throughlineYaml, edit.apply(GridFiles.decoded(throughlineYaml)));
+        WholeFile.write(throughlineYaml, edit.apply(SettingsText.read(throughlineYaml)));
         if (!urls.isEmpty()) {
             WholeFile.replace(
                     directory.postgresUrls(),

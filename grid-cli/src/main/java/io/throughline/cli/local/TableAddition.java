@@ -8,6 +8,7 @@ import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.text.SettingsText;
 import io.throughline.member.doctor.Doctor;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.MapsText;
@@ -56,7 +57,7 @@ public final class TableAddition {
     }
 
     private MapsText current() throws IOException {
-        return new MapsText(GridFiles.decoded(directory.throughlineYaml()));
+        return new MapsText(SettingsText.read(directory.throughlineYaml()));
     }
 
     public boolean isNew(String table) {

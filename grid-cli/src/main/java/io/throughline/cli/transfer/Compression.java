@@ -28,18 +28,6 @@ public final class Compression {
 
     private Compression() {}
 
-    /** The file's content can't be unpacked. Reading it again would not help. */
-    public static final class Unreadable extends IOException {
-
-        Unreadable(String message) {
-            super(message);
-        }
-
-        Unreadable(IOException cause) {
-            super("the gzip data is damaged or cut short (" + cause + ")", cause);
-        }
-    }
-
     public static boolean isGzipName(String file) {
         return file.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
     }
@@ -68,7 +56,7 @@ public final class Compression {
     /**
      * Returns the stream's content, unpacked if its first bytes are those of gzip.
      *
-     * @throws Unreadable if they are those of another compressed format; the returned stream throws it for damaged gzip
+     * @throws UnreadableContent if they are those of another compressed format; the returned stream throws it for damaged gzip
      */
     public static InputStream unpacked(InputStream in) throws IOException {
         PushbackInputStream whole = new PushbackInputStream(in, SIGNATURE_BYTES);
@@ -77,7 +65,7 @@ public final class Compression {
         String signature = HexFormat.of().formatHex(start);
         for (Map.Entry<String, String> format : OTHER_FORMATS.entrySet()) {
             if (signature.matches(format.getKey())) {
-                throw new Unreadable("the file is " + format.getValue());
+                throw new UnreadableContent("the file is " + format.getValue());
             }
         }
         return signature.startsWith(GZIP_SIGNATURE) ? new Gunzipped(whole) : whole;
@@ -91,15 +79,19 @@ public final class Compression {
 
         private final InputStream gzip;
 
-        Gunzipped(InputStream in) throws Unreadable {
+        Gunzipped(InputStream in) throws UnreadableContent {
             try {
                 gzip = GzipCompressorInputStream.builder()
                         .setInputStream(in)
                         .setDecompressConcatenated(true)
                         .get();
             } catch (IOException e) {
-                throw new Unreadable(e);
+                throw damaged(e);
             }
+        }
+
+        private static UnreadableContent damaged(IOException cause) {
+            return new UnreadableContent("the gzip data is damaged or cut short (" + cause + ")", cause);
         }
 
         @Override
@@ -113,7 +105,7 @@ public final class Compression {
             try {
                 return gzip.read(bytes, offset, length);
             } catch (IOException e) {
-                throw new Unreadable(e);
+                throw damaged(e);
             }
         }
 

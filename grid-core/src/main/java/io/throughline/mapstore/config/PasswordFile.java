@@ -85,7 +85,7 @@ public final class PasswordFile {
         if (password.isBlank()) {
             throw new IllegalArgumentException(file + " is empty; it should hold the password and nothing else");
         }
-        if (password.contains("\n") || password.contains("\0")) {
+        if (password.contains("\n")) {
             throw new IllegalArgumentException(
                     file + " holds more than one line; it should hold the password and nothing else");
         }

@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.config.text.SettingsText;
 import io.throughline.member.config.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,10 +113,11 @@ public record ConfigFolder(Path path) {
 
     /** A grid whose file is written anew must not lose its protection. */
     private String statedSecurity() throws IOException {
-        byte[] before = Files.exists(throughlineYaml()) ? Files.readAllBytes(throughlineYaml()) : new byte[0];
-        // Without its zero bytes and its byte order mark, a file in UTF-16 shows the block too.
-        String text = new String(before, StandardCharsets.UTF_8).replaceAll("[\\x00\\r\\uFEFF\\uFFFD]", "");
-        return SecurityText.blockOf(text).map(block -> "\n" + block + "\n").orElse("");
+        return SecurityText.blockOf(existingYaml()).map(block -> "\n" + block + "\n").orElse("");
+    }
+
+    private String existingYaml() throws IOException {
+        return Files.exists(throughlineYaml()) ? SettingsText.read(throughlineYaml()) : "";
     }
 
     /** Names the roles in a throughline.yaml that leaves both at their defaults. The password files keep their names. */
@@ -131,10 +133,7 @@ public record ConfigFolder(Path path) {
 
     /** Returns what {@link #stateRoles} has written, even if the rest of the file is invalid. */
     public GridRoles statedRoles() throws IOException {
-        Matcher stated = STATED_ROLES.matcher(
-                Files.exists(throughlineYaml())
-                        ? Files.readString(throughlineYaml(), StandardCharsets.ISO_8859_1)
-                        : "");
+        Matcher stated = STATED_ROLES.matcher(existingYaml());
         return stated.find() ? new GridRoles(stated.group(1)) : GridRoles.DEFAULT;
     }
 

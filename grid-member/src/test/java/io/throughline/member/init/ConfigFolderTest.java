@@ -9,6 +9,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Tls;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,22 @@ class ConfigFolderTest {
 
         assertThat(config.statedRoles().member()).isEqualTo("throughline_shop");
         assertThat(config.throughlineYaml()).content().endsWith("\nsecurity: {mode: [\n");
+    }
+
+    @Test
+    void a_file_in_utf_16_that_is_written_anew_keeps_its_roles_and_its_block_security(@TempDir Path folder)
+            throws IOException {
+        var config = new ConfigFolder(folder);
+        config.writeThroughlineYaml("shop", 1, SHARDS, null, null);
+        config.stateRoles(new GridRoles("throughline_shop"));
+        String security = "\nsecurity: {mode: require, tls: {key: schlüssel.pem}}\n";
+        String yaml = "\uFEFF" + Files.readString(config.throughlineYaml()) + security;
+        Files.writeString(config.throughlineYaml(), yaml.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+
+        assertThat(config.statedRoles().member()).isEqualTo("throughline_shop");
+        config.writeThroughlineYaml("shop", 1, SHARDS, null, null);
+
+        assertThat(config.throughlineYaml()).content(StandardCharsets.UTF_8).endsWith(security);
     }
 
     @Test

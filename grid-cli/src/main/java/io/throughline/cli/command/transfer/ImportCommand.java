@@ -214,8 +214,8 @@ public @Command(
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The file's encoding, such as windows-1252. Default: UTF-8, UTF-16 or UTF-32,"
-                    + " detected from the first bytes.")
+            description = "The file's encoding, such as windows-1252. Default: UTF-8, or what the file's"
+                    + " byte order mark says.")
     private @Nullable Charset encoding;
 
     @Option(

@@ -21,7 +21,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * and compression.
  *
  * @param file {@code -} for standard input
- * @param encoding null where the file's first bytes tell it
+ * @param encoding null if the file is UTF-8 or has a byte order mark
  * @param keyFields the fields that make the key, if each line of NDJSON is a whole document; else empty
  */
 public record ImportFile(
@@ -107,7 +106,7 @@ public record ImportFile(
         // Of a pipe, the stream of Files would ask for the place, and fail.
         InputStream bytes = isStandardInput() ? System.in : new BufferedInputStream(new FileInputStream(file.toFile()));
         try {
-            return Utf8Stream.of(Compression.unpacked(bytes), Optional.ofNullable(encoding));
+            return Utf8Stream.of(Compression.unpacked(bytes), encoding);
         } catch (IOException e) {
             bytes.close();
             throw e;

@@ -6,9 +6,9 @@ import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Sentence;
-import io.throughline.cli.transfer.Compression;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.OnSignal;
+import io.throughline.cli.transfer.UnreadableContent;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.LocksMap;
 import java.io.IOException;
@@ -136,7 +136,7 @@ public final class ImportJob {
                 signal.forget();
                 progress.end();
             }
-        } catch (Compression.Unreadable e) {
+        } catch (UnreadableContent e) {
             throw unreadable(
                     e,
                     " " + outcome(importer, checkpoint) + " It was read up to line "
@@ -165,7 +165,7 @@ public final class ImportJob {
     }
 
     private CommandFailed unreadable(IOException cause, String outcome) {
-        return cause instanceof Compression.Unreadable
+        return cause instanceof UnreadableContent
                 ? new CommandFailed(
                         ExitCode.BAD_INPUT, Sentence.of(file.file() + ": " + cause.getMessage()) + outcome, cause)
                 : new CommandFailed(

@@ -25,7 +25,6 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -102,11 +101,12 @@ class AnyFileTest {
                         .entry(key, value, EntryEnd.NEVER));
             }
             Charset charset = List.of(UTF_8, UTF_16LE, UTF_16BE).get(round % 3);
-            LineReader lines = lines(csv.toString().getBytes(charset));
+            String mark = charset.equals(UTF_8) ? "" : "\uFEFF";
+            LineReader lines = lines((mark + csv).getBytes(charset));
             assertThat(entries(new CsvReader(lines, CsvHeader.read(lines, KEY_AND_VALUE), false, said -> {})))
                     .isEqualTo(entries);
             assertThat(entries(new NdjsonReader(
-                            lines(ndjson.toString().getBytes(charset)),
+                            lines((mark + ndjson).getBytes(charset)),
                             KeyType.text(),
                             ValueType.of(ValueFormat.TEXT))))
                     .isEqualTo(entries);
@@ -114,7 +114,7 @@ class AnyFileTest {
     }
 
     private LineReader lines(byte[] file) throws IOException {
-        return new LineReader(Utf8Stream.of(trickle(file), Optional.empty()), 0, 1, Limits.DEFAULT);
+        return new LineReader(Utf8Stream.of(trickle(file), null), 0, 1, Limits.DEFAULT);
     }
 
     private static List<String> entries(EntryReader reader) throws IOException {

@@ -1,6 +1,5 @@
 package io.throughline.cli.transfer.csv;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CsvTest {
@@ -28,7 +26,7 @@ class CsvTest {
     private LineLimit limit = Limits.DEFAULT;
 
     private CsvReader open(byte[] file, CsvOptions options) throws IOException {
-        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(file), Optional.empty()), 0, 1, limit);
+        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(file), null), 0, 1, limit);
         return new CsvReader(lines, CsvHeader.read(lines, options), options.skipNull(), said::add);
     }
 
@@ -167,14 +165,13 @@ class CsvTest {
     }
 
     @Test
-    void the_encoding_is_told_by_the_files_first_bytes() throws IOException {
+    void a_byte_order_mark_names_the_encoding() throws IOException {
         String file = "key,value\nä,Müller😀\n";
         for (String name : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
             assertThat(entries(read(("\uFEFF" + file).getBytes(Charset.forName(name)), KEY_AND_VALUE)))
                     .as(name)
                     .containsExactly("ä=Müller😀");
         }
-        assertThat(entries(read(file.getBytes(UTF_16LE), KEY_AND_VALUE))).containsExactly("ä=Müller😀");
     }
 
     @Test
@@ -359,7 +356,7 @@ class CsvTest {
                         after -> assertThat(after).isEqualTo("c=3"));
 
         LineReader lines = new LineReader(
-                Utf8Stream.of(new ByteArrayInputStream(file), Optional.of(Charset.forName("windows-1252"))),
+                Utf8Stream.of(new ByteArrayInputStream(file), Charset.forName("windows-1252")),
                 0,
                 1,
                 Limits.DEFAULT);
@@ -372,7 +369,7 @@ class CsvTest {
     void what_is_no_text_in_the_encoding_that_was_named_has_its_line_too() throws IOException {
         byte[] cut = {(byte) 0xFF, (byte) 0xFE, 'a', 0, '\n', 0, 0, (byte) 0xDC, '\n', 0, 'b', 0, '\n', 0, 'c'};
         LineReader lines =
-                new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), Optional.empty()), 0, 1, Limits.DEFAULT);
+                new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), null), 0, 1, Limits.DEFAULT);
 
         assertThat(lines.read()).extracting(LineReader.Line::text).isEqualTo("a");
         assertThat(lines.read()).extracting(LineReader.Line::flaw).asString().contains("not text in the encoding");

@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,7 @@ class ImportJobTest {
     private final List<String> said = new ArrayList<>();
     private long nanosEach;
     private boolean skipBad;
+    private @Nullable Charset encoding;
     private Consumer<String> beforeWrite = key -> {};
 
     @TempDir
@@ -74,7 +77,7 @@ class ImportJobTest {
                 new ImportFile(
                         file,
                         format,
-                        null,
+                        encoding,
                         new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
                         csv,
                         Limits.DEFAULT),
@@ -299,6 +302,38 @@ class ImportJobTest {
         refuses("w.csv", CSV, "line 4");
 
         refuses("w.csv", "key,value\nfirst,1\n", "of another import");
+    }
+
+    @Test
+    void utf_16_without_a_mark_needs_its_encoding_named() throws IOException {
+        skipBad = true;
+        for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            Path file = Files.writeString(folder.resolve("w.ndjson"), "{\"key\":\"a\",\"value\":\"Köln\"}\n", charset);
+            stored.clear();
+
+            encoding = null;
+            assertThatThrownBy(() -> run(file, false)).isInstanceOfSatisfying(CommandFailed.class, failure -> {
+                assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+                assertThat(failure.text()).contains("--encoding " + charset, "Nothing was written");
+            });
+
+            encoding = charset;
+            run(file, false);
+            assertThat(stored).containsExactly(Map.entry("a", "Köln"));
+        }
+    }
+
+    /** Stored checkpoints rely on this. Line 3 has half of a surrogate pair. */
+    @Test
+    void a_checkpoint_counts_bytes_of_utf_8_with_the_mark_and_one_for_each_flaw() throws IOException {
+        byte[] content = "\uFEFFkey,value\na,Köln\nb,?\nc,Bonn\n".getBytes(StandardCharsets.UTF_16LE);
+        content[2 * 20 + 1] = (byte) 0xDC;
+        Files.writeString(
+                folder.resolve("w.csv.checkpoint"),
+                "{\"map\":\"kv\",\"before\":\"fd3a5fbe1477ec14483010d7c42cfe3314349267b74cdec27641fdfaa6b16823\",\"offset\":25,\"line\":4}");
+
+        assertThat(run(Files.write(folder.resolve("w.csv"), content), false).fromLine()).isEqualTo(4);
+        assertThat(stored).containsExactly(Map.entry("c", "Bonn"));
     }
 
     @Test

@@ -1,16 +1,17 @@
 package io.throughline.mapstore.config.text;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import io.throughline.mapstore.GridConfigException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** A settings file's bytes as text, and its messages as text that can be seen. */
 public final class SettingsText {
-
-    private static final char MARK = '\uFEFF';
 
     private SettingsText() {}
 
@@ -20,27 +21,36 @@ public final class SettingsText {
      * @throws MalformedYamlException with the line that is neither
      */
     public static String of(byte[] bytes) {
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        ByteBuffer encoded = ByteBuffer.wrap(bytes);
-        Charset charset = charset(bytes);
-        CoderResult result = charset.newDecoder().decode(encoded, text, true);
-        String decoded = text.flip().toString();
-        if (result.isError()) {
+        UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(bytes));
+        StringWriter text = new StringWriter();
+        try {
+            reader.transferTo(text);
+        } catch (IOException e) {
+            Charset charset = Charset.forName(reader.getEncoding());
+            String before = new String(bytes, charset).split("\uFFFD", 2)[0];
             throw new MalformedYamlException(
-                    "line " + lines(decoded).size() + ": isn't " + charset
+                    "line " + lines(before).size() + ": isn't " + charset
                             + " text; save the file as UTF-8, or convert it, by iconv -f WINDOWS-1252 -t UTF-8 for example",
-                    null);
+                    e);
         }
-        return !decoded.isEmpty() && decoded.charAt(0) == MARK ? decoded.substring(1) : decoded;
+        if (text.toString().contains("\0")) {
+            throw new MalformedYamlException(
+                    "has zero bytes, as UTF-16 without a byte order mark does; save the file as UTF-8", null);
+        }
+        return text.toString();
     }
 
-    private static Charset charset(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
-        return switch (mark) {
-            case 0xFEFF -> StandardCharsets.UTF_16BE;
-            case 0xFFFE -> StandardCharsets.UTF_16LE;
-            default -> StandardCharsets.UTF_8;
-        };
+    /**
+     * Returns a file's text for editing, with {@code \n} at the end of its lines.
+     *
+     * @throws GridConfigException if {@link #of} refuses it
+     */
+    public static String read(Path file) throws IOException {
+        try {
+            return String.join("\n", lines(of(Files.readAllBytes(file))));
+        } catch (MalformedYamlException e) {
+            throw new GridConfigException(file + " can't be used: " + e.getMessage(), e);
+        }
     }
 
     private static List<String> lines(String text) {

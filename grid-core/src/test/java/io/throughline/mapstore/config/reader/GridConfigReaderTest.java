@@ -230,6 +230,15 @@ class GridConfigReaderTest {
     }
 
     @Test
+    void utf_16_without_a_mark_is_refused_with_the_way_out() throws IOException {
+        Path file = Files.writeString(temp.resolve("wide.yaml"), SHORTEST, UTF_16LE);
+
+        assertThatThrownBy(() -> new GridConfigReader(Map.of()).read(file))
+                .isInstanceOf(GridConfigException.class)
+                .hasMessageEndingWith("without a byte order mark does; save the file as UTF-8");
+    }
+
+    @Test
     void a_file_is_read_as_any_editor_saves_it() throws IOException {
         GridConfig expected = settings.read(SHORTEST);
         Path file = temp.resolve("throughline.yaml");
