@@ -100,14 +100,18 @@ class TransferTest {
         String document = "{\"_id\":{\"$oid\":\"5ca4bbc7a2dd94ee5816238c\"},\"limit\":9000.50}";
         String file = file("accounts.json", List.of(document)).toString();
 
-        assertThat(grid.grid("import", "documents", file, "--key-column", "_id", "--no-escapes", "--time-zone", "UTC")
+        assertThat(grid.grid("import", "documents", file, "--key-column", "_id", "--time-zone", "UTC")
                         .expect(ExitCode.DONE)
                         .err())
-                .contains("--no-escapes has no effect", "--time-zone has no effect");
+                .contains("--time-zone has no effect");
         assertThat(exported("documents", "accounts.ndjson", "5ca4bbc7"))
                 .containsExactly("{\"key\":\"5ca4bbc7a2dd94ee5816238c\",\"value\":" + document + "}");
+        assertThat(grid.grid("import", "documents", file, "--key-column", "_id", "--no-escapes")
+                        .expect(ExitCode.USAGE)
+                        .err())
+                .contains("is read as NDJSON", "--escapes");
         assertThat(grid.grid("import", "kv", file, "--key-column", "_id")
-                        .expect(ExitCode.BAD_INPUT)
+                        .expect(ExitCode.USAGE)
                         .err())
                 .contains("value-format: json");
     }

@@ -46,8 +46,9 @@ public final class Utf8Stream {
         InputStream utf8 = new BufferedInputStream(charset.equals(UTF_8) ? marked : converted(marked, charset));
         utf8.mark(2);
         if (utf8.read() == 0 || utf8.read() == 0) {
-            throw new UnreadableContent("the file is not " + charset + " text, because it begins with a zero byte. If it is"
-                    + " UTF-16 without a byte order mark, pass --encoding UTF-16LE or --encoding UTF-16BE");
+            throw new UnreadableContent(
+                    "the file is not " + charset + " text, because it begins with a zero byte. If it is"
+                            + " UTF-16 without a byte order mark, pass --encoding UTF-16LE or --encoding UTF-16BE");
         }
         utf8.reset();
         return utf8;

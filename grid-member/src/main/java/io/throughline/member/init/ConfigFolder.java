@@ -113,7 +113,9 @@ public record ConfigFolder(Path path) {
 
     /** A grid whose file is written anew must not lose its protection. */
     private String statedSecurity() throws IOException {
-        return SecurityText.blockOf(existingYaml()).map(block -> "\n" + block + "\n").orElse("");
+        return SecurityText.blockOf(existingYaml())
+                .map(block -> "\n" + block + "\n")
+                .orElse("");
     }
 
     private String existingYaml() throws IOException {

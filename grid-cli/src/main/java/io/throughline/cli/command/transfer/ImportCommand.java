@@ -43,10 +43,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +101,9 @@ public @Command(
             "  ./grid import --from-hazelcast 127.0.0.1:5801 --counter next-order",
             "  ./grid import --from-hazelcast 127.0.0.1:5801 --overwrite --delete"
         }) final class ImportCommand implements Callable<Integer> {
+
+    private static final List<String> CSV_OPTIONS = List.of(
+            "--separator", "--escapes", "--quotes", "--null", "--skip-null", "--value-column", "--expiry-column");
 
     @Mixin
     private GridAccessOptions grid = new GridAccessOptions();
@@ -270,8 +271,15 @@ public @Command(
         FileFormat wanted = format == null && FileFormat.isNamedJson(file.toString())
                 ? FileFormat.NDJSON
                 : Transfers.format(format, file, spec);
-        if (expiryColumn != null && (ignoreExpiry || wanted == FileFormat.NDJSON)) {
-            throw new CommandFailed(ExitCode.USAGE, "--expiry-column needs a CSV file, and excludes --ignore-expiry.");
+        if (wanted == FileFormat.NDJSON
+                && CSV_OPTIONS.stream().anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    file + " is read as NDJSON, but these options need a CSV file: " + String.join(", ", CSV_OPTIONS)
+                            + ". Leave them out, or pass --format csv.");
+        }
+        if (expiryColumn != null && ignoreExpiry) {
+            throw new CommandFailed(ExitCode.USAGE, "--expiry-column excludes --ignore-expiry.");
         }
         if (nulls.contains("\"N") && (Boolean.TRUE.equals(escapes) || Boolean.FALSE.equals(quotes))) {
             throw new CommandFailed(
@@ -293,8 +301,8 @@ public @Command(
         List<String> keyFields = wanted == FileFormat.NDJSON ? keyFields(target, ofJson) : List.of();
         CsvOptions csv = csv(running.config(), target, wanted != FileFormat.NDJSON && ofJson, !keyFields.isEmpty())
                 .withQuotes(quotes)
-                .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
-        warnOfIdleOptions(screen, wanted, table, csv, !keyFields.isEmpty());
+                .with(nulls.isEmpty() ? null : NullMarkers.named(nulls));
+        warnOfIdleZone(screen, table, csv.columns(), !keyFields.isEmpty());
         HazelcastInstance client = running.connect();
         KnownRoutes routes = new KnownRoutes(running.config(), Duration.ZERO);
         try (MissingRowsWriter missingRows = new MissingRowsWriter(running.config(), table, routes::placement)) {
@@ -323,7 +331,13 @@ public @Command(
 
     /** Returns none if the lines are entries, as in an export. Naming an export's own fields changes nothing, as in CSV. */
     private List<String> keyFields(GridMapConfig target, boolean ofJson) {
-        if (!ofJson || valueColumn != null) {
+        if (!ofJson) {
+            if (keyColumn != null && !keyColumn.equals("key")) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--key-column reads each line as a whole document, which needs a map with value-format: json, or"
+                                + " --value-format json for a map of any.");
+            }
             return List.of();
         }
         UserTableConfig table = target.userTable();
@@ -348,37 +362,12 @@ public @Command(
         return fields;
     }
 
-    /** Earlier releases accepted these options in every import, so they are not refused. */
-    private void warnOfIdleOptions(Screen screen, FileFormat wanted, Table table, CsvOptions csv, boolean ofDocuments) {
-        Map<String, String> idle = new LinkedHashMap<>();
-        if (wanted == FileFormat.NDJSON) {
-            List.of("--separator", "--escapes", "--quotes", "--null", "--skip-null", "--value-column")
-                    .forEach(option -> idle.put(option, "the file is read as NDJSON, and not as CSV"));
-        }
-        if (ofDocuments) {
-            idle.put("--ignore-expiry", "whole documents have no expiry times");
-        } else if (wanted == FileFormat.NDJSON) {
-            idle.put(
-                    "--key-column",
-                    "each line is read as a key and a value. Whole documents need a map with value-format: json, or"
-                            + " --value-format json for a map of any, and no --value-column");
-        }
-        ColumnOptions cells = csv.columns();
+    private void warnOfIdleZone(Screen screen, Table table, @Nullable ColumnOptions cells, boolean ofDocuments) {
         boolean readsExpiry = table.has(Trait.ROW_ENDS) && !ignoreExpiry && !ofDocuments;
-        if (!readsExpiry && (cells == null || (cells.table() == null && !columns.hasTypes()))) {
-            idle.put("--time-zone", "this import reads neither expiry times nor columns of times");
+        if (timeZone != null && !readsExpiry && (cells == null || (cells.table() == null && !columns.hasTypes()))) {
+            screen.sayRaw(
+                    "--time-zone has no effect, because this import reads neither expiry times nor columns of times");
         }
-        if (!Files.isRegularFile(file)) {
-            idle.put("--restart", "an import from a pipe has no checkpoint");
-        }
-        idle.forEach((option, why) -> {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                boolean negated = (option.equals("--escapes") && Boolean.FALSE.equals(escapes))
-                        || (option.equals("--quotes") && Boolean.FALSE.equals(quotes));
-                String given = negated ? "--no-" + option.substring(2) : option;
-                screen.sayRaw(given + " has no effect, because " + why);
-            }
-        });
     }
 
     private CsvOptions csv(GridConfig config, GridMapConfig target, boolean isCsvOfJson, boolean ofDocuments) {

@@ -165,7 +165,7 @@ final class NullSurvey {
         return new NullMarkers(nulls, false);
     }
 
-    /** A file with a database's marker, or in the mysql client's layout, may mean an empty string. Earlier releases read NULL there too. */
+    /** A file with a database's marker, or in the mysql client's layout, may mean an empty string. */
     private void sayEmptyIsNull() {
         markers.forEach((spelling, seen) -> {
             if (!saidEmptyIsNull && seen.firstTyped != null && NullMarkers.OF_DATABASES.contains(spelling)) {

@@ -44,7 +44,7 @@ public record ExpiryDecoder(Handling handling, @Nullable ZoneId zone, InstantSou
         return new ExpiryDecoder(plain ? Handling.STORE_ALL : Handling.STORE, zone, clock, () -> {});
     }
 
-    /** For a CSV file and a map without {@code entry-ttl: row}. Earlier releases imported such a file, so it is not refused. */
+    /** For a CSV file and a map without {@code entry-ttl: row}. Its column may be just one that is left out. */
     public static ExpiryDecoder warning(Consumer<String> say) {
         AtomicBoolean said = new AtomicBoolean();
         return new ExpiryDecoder(Handling.IGNORE, null, InstantSource.system(), () -> {

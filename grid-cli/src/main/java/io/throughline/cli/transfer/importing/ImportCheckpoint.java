@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.Checkpoint;
+import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.ReadBefore;
 import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvOptions;
@@ -31,6 +32,8 @@ final class ImportCheckpoint implements AutoCloseable {
 
     /** Checkpoints without "before", which earlier versions wrote, know a digest of so much of the file and no more. */
     private static final long HEAD_BYTES = 1 << 16;
+
+    private static final String DOCUMENTS = "documents with the key in ";
 
     private final Checkpoint checkpoint;
     private final String map;
@@ -60,9 +63,11 @@ final class ImportCheckpoint implements AutoCloseable {
         if (!json.path("map").asText().equals(map)) {
             throw refused("is of another import, into map " + json.path("map").asText() + ".");
         }
-        if (json.has("columns") && !json.path("columns").asText().equals(columns())) {
-            throw refused("is of an import with other columns, "
-                    + json.path("columns").asText() + ".");
+        // A stored checkpoint of NDJSON may name options for CSV, which had no effect on it.
+        boolean ofCsv = file.format() != FileFormat.NDJSON;
+        String columns = json.path("columns").asText(columns());
+        if (!columns.equals(columns()) && (ofCsv || !file.keyFields().isEmpty() || columns.startsWith(DOCUMENTS))) {
+            throw refused("is of an import with other columns, " + columns + ".");
         }
         if (!isUnchanged(json, position)) {
             throw refused("is of another import, or " + file.file() + " has changed before line " + position.line()
@@ -70,7 +75,9 @@ final class ImportCheckpoint implements AutoCloseable {
         }
         anyWritten = json.path("anyWritten").asBoolean(true);
         if (anyWritten) {
-            refuseOtherSpellings(json.path("spellings"));
+            refuseOtherSpellings(json.path("spellings"), ofCsv);
+        }
+        if (anyWritten && ofCsv) {
             refuseAddedQuotes(json.path("spellings").path("--quotes").asText());
             // Earlier versions read only an empty cell as NULL in a column of text.
             String earlier = json.path("nulls").asText(options(NullMarkers.EMPTY_CELL));
@@ -119,7 +126,7 @@ final class ImportCheckpoint implements AutoCloseable {
         if (!file.keyFields().isEmpty()) {
             ColumnOptions columns = file.csv().columns();
             boolean ignoresAny = columns != null && columns.ignored().containsValue(ColumnOptions.BY_OPTION);
-            return "documents with the key in " + String.join(", ", file.keyFields()) + (ignoresAny ? fields() : "");
+            return DOCUMENTS + String.join(", ", file.keyFields()) + (ignoresAny ? fields() : "");
         }
         String escapes = Boolean.TRUE.equals(file.csv().escapes()) ? ", with --escapes" : "";
         CsvOptions.ExpiryColumn expiry = file.csv().expiryColumn();
@@ -155,11 +162,13 @@ final class ImportCheckpoint implements AutoCloseable {
     }
 
     /** An option may be added, since the rows so far did not depend on it. */
-    private void refuseOtherSpellings(JsonNode earlier) {
+    private void refuseOtherSpellings(JsonNode earlier, boolean ofCsv) {
         ObjectNode now = spellings();
         earlier.fieldNames().forEachRemaining(option -> {
             String was = earlier.path(option).asText();
-            if (!was.isEmpty() && !was.equals(now.path(option).asText())) {
+            if (!was.isEmpty()
+                    && (ofCsv || !option.equals("--quotes"))
+                    && !was.equals(now.path(option).asText())) {
                 throw refused("is of an import with another " + option + ", which may have read its rows differently.");
             }
         });

@@ -106,9 +106,7 @@ class AnyFileTest {
             assertThat(entries(new CsvReader(lines, CsvHeader.read(lines, KEY_AND_VALUE), false, said -> {})))
                     .isEqualTo(entries);
             assertThat(entries(new NdjsonReader(
-                            lines((mark + ndjson).getBytes(charset)),
-                            KeyType.text(),
-                            ValueType.of(ValueFormat.TEXT))))
+                            lines((mark + ndjson).getBytes(charset)), KeyType.text(), ValueType.of(ValueFormat.TEXT))))
                     .isEqualTo(entries);
         }
     }

@@ -356,10 +356,7 @@ class CsvTest {
                         after -> assertThat(after).isEqualTo("c=3"));
 
         LineReader lines = new LineReader(
-                Utf8Stream.of(new ByteArrayInputStream(file), Charset.forName("windows-1252")),
-                0,
-                1,
-                Limits.DEFAULT);
+                Utf8Stream.of(new ByteArrayInputStream(file), Charset.forName("windows-1252")), 0, 1, Limits.DEFAULT);
         lines.read();
         lines.read();
         assertThat(lines.read()).extracting(LineReader.Line::text).isEqualTo("b,Müller");
@@ -368,8 +365,7 @@ class CsvTest {
     @Test
     void what_is_no_text_in_the_encoding_that_was_named_has_its_line_too() throws IOException {
         byte[] cut = {(byte) 0xFF, (byte) 0xFE, 'a', 0, '\n', 0, 0, (byte) 0xDC, '\n', 0, 'b', 0, '\n', 0, 'c'};
-        LineReader lines =
-                new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), null), 0, 1, Limits.DEFAULT);
+        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), null), 0, 1, Limits.DEFAULT);
 
         assertThat(lines.read()).extracting(LineReader.Line::text).isEqualTo("a");
         assertThat(lines.read()).extracting(LineReader.Line::flaw).asString().contains("not text in the encoding");

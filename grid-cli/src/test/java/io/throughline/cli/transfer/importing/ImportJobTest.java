@@ -332,8 +332,27 @@ class ImportJobTest {
                 folder.resolve("w.csv.checkpoint"),
                 "{\"map\":\"kv\",\"before\":\"fd3a5fbe1477ec14483010d7c42cfe3314349267b74cdec27641fdfaa6b16823\",\"offset\":25,\"line\":4}");
 
-        assertThat(run(Files.write(folder.resolve("w.csv"), content), false).fromLine()).isEqualTo(4);
+        assertThat(run(Files.write(folder.resolve("w.csv"), content), false).fromLine())
+                .isEqualTo(4);
         assertThat(stored).containsExactly(Map.entry("c", "Bonn"));
+    }
+
+    @Test
+    void options_for_csv_in_a_checkpoint_of_ndjson_do_not_keep_it_from_resuming() throws IOException {
+        String first = "{\"key\":\"a\",\"value\":\"1\"}\n";
+        refuses("w.ndjson", first + "{\n", "goes on from line 2");
+        Path checkpoint = folder.resolve("w.ndjson.checkpoint");
+        String written = Files.readString(checkpoint);
+
+        Files.writeString(checkpoint, written.replace("key and value", "documents with the key in id"));
+        refuses("w.ndjson", first, "with other columns");
+
+        Files.writeString(
+                checkpoint,
+                written.replace("key and value", "id and value, with --escapes")
+                        .replace("--null ''", "--null '\\\\N'")
+                        .replace("\"--quotes\":\"\"", "\"--quotes\":\"true\""));
+        assertThat(run("w.ndjson", first + first, false).fromLine()).isEqualTo(2);
     }
 
     @Test
