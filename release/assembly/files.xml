@@ -37,6 +37,8 @@
         <include>deploy/kubernetes-secure/*.yaml</include>
         <include>docker/throughline.yaml</include>
         <include>docker/secure/*.yaml</include>
+        <include>bench/README.md</include>
+        <include>torture/README.md</include>
         <include>examples/README.md</include>
         <include>local-postgres/README.md</include>
       </includes>

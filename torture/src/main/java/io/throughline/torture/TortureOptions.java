@@ -110,7 +110,7 @@ public final class TortureOptions {
             names = "--keys",
             paramLabel = "NAMES",
             split = ",",
-            description = "The kinds of keys to use, such as claim,mixed. docs/internals/proofs.md describes them."
+            description = "The kinds of keys to use, such as claim,mixed. torture/README.md describes them."
                     + " Default: all kinds.")
     private @Nullable List<String> keys;
 

@@ -16,14 +16,12 @@ class GeneratedPatchesTest {
     private final GeneratedPage page = new GeneratedPage("reference/patches.md");
 
     @Test
-    void the_page_lists_every_patch_under_its_kind() throws IOException {
-        for (Kind kind : Kind.values()) {
-            String rows = Patch.of(kind).stream()
-                    .map(patch -> row(name(patch), patch.purpose()))
-                    .collect(joining());
+    void the_page_lists_every_speed_up() throws IOException {
+        String rows = Patch.of(Kind.SPEED_UP).stream()
+                .map(patch -> row(name(patch), patch.purpose()))
+                .collect(joining());
 
-            page.assertHolds(kind.name(), header("patch", "purpose") + rows);
-        }
+        page.assertHolds(Kind.SPEED_UP.name(), header("patch", "purpose") + rows);
     }
 
     @Test

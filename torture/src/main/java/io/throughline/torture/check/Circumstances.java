@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * What happened beside the operations, as far as less is promised because of it (docs/internals/proofs.md, "What is checked for whom").
+ * What happened beside the operations, as far as less is promised because of it (torture/README.md, "What is checked for whom").
  * Where it isn't known, {@code true} and {@link #NEVER} are the safe answers: they find less, and nothing that isn't there. Times are in ns.
  * Immutable, because each method that sets something returns a copy.
  */

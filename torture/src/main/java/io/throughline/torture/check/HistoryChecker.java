@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Checks what clients saw against what is promised to them (docs/internals/proofs.md, "What is checked for whom"). Every key begins
+ * Checks what clients saw against what is promised to them (torture/README.md, "What is checked for whom"). Every key begins
  * absent. Immutable, thread-safe.
  */
 public final class HistoryChecker {
