@@ -44,10 +44,10 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./grid bench --list                               list the peers and the workloads",
-            "  ./grid bench --rounds 3 --in-flight 64,256,1024   compare puts; takes about an hour",
+            "  ./grid bench --rounds 3 --in-flight 64,256,1024   compare puts; takes about half an hour",
             "  ./grid bench --peers throughline,jdbc --workloads put,mixed,read-cold",
             "  ./grid bench --peers throughline,objects --same-members --in-flight 256 --warm-up 20s",
-            "  ./grid bench --peers table,table-jdbc,table-generic --same-members --in-flight 256",
+            "  ./grid bench --peers table,table-jdbc --same-members --in-flight 256",
             "  ./grid bench --peers throughline,kept --same-members --workloads zipf --keys 1000000 --heap 1g",
             "  ./grid bench --peers near,embedded,jdbc --same-members --workloads read-cached --in-flight 1",
             "  ./grid bench --value-size 16KiB --html bench.html",

@@ -43,7 +43,7 @@ public final class BenchOptions {
             names = "--peers",
             split = ",",
             paramLabel = "PEER",
-            defaultValue = "throughline,mapstore,mapstore-271,jdbc,batches,empty",
+            defaultValue = "throughline,mapstore,jdbc",
             description = "The peers to measure, as --list names them, or 'all'. Default: ${DEFAULT-VALUE}")
     private List<String> peers = List.of();
 
@@ -105,7 +105,7 @@ public final class BenchOptions {
             names = "--baseline",
             paramLabel = "DIR",
             description =
-                    "The jars of the peer baseline: the lib folder of another build of Throughline, 0.1.0 or later.")
+                    "The jars of the peer baseline: the lib folder of another build of Throughline, 0.6.0 or later.")
     private @Nullable Path baseline;
 
     @Option(
@@ -229,7 +229,7 @@ public final class BenchOptions {
                     "The workload freeze needs new members for each turn. Run it alone, and without --same-members");
             for (Peer peer : compared) {
                 require(
-                        peer.grid() != Peer.Grid.NONE && peer != Peer.LOOK_ASIDE && peer != Peer.DIRECT,
+                        peer.grid() != Peer.Grid.NONE && peer != Peer.DIRECT,
                         "The workload freeze needs puts that go to members. Leave " + peer.id() + " out of --peers");
                 require(
                         peer != Peer.EMBEDDED,

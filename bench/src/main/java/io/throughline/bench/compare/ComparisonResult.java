@@ -4,7 +4,6 @@ import io.throughline.bench.compare.cost.Compiling;
 import io.throughline.bench.compare.loader.StepReport;
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -75,16 +74,6 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
                         .map(ours -> value.applyAsDouble(ours) / value.applyAsDouble(theirs))));
     }
 
-    /** What part of the smallest limit Throughline reached, within each round; empty where none was measured. */
-    public Optional<Spread> shareOfLimit(Workload workload, int inFlight) {
-        return spread(of(Peer.THROUGHLINE, workload, inFlight)
-                .flatMap(ours -> Stream.of(Peer.BATCHES, Peer.EMPTY)
-                        .flatMap(limit -> ofSameRound(limit, ours))
-                        .min(Comparator.comparingDouble(Measurement::perSecond))
-                        .map(limit -> ours.perSecond() / limit.perSecond())
-                        .stream()));
-    }
-
     private Stream<Measurement> ofSameRound(Peer peer, Measurement other) {
         return of(peer, other.workload(), other.inFlight()).filter(each -> each.round() == other.round());
     }
@@ -118,7 +107,6 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
                 .filter(each -> (each.peer() == Peer.THROUGHLINE
                                 || each.peer() == Peer.RESILIENT
                                 || each.peer() == Peer.OBJECTS
-                                || each.peer() == Peer.PLAIN
                                 || each.peer() == Peer.KEPT
                                 || each.peer() == Peer.NEAR
                                 || each.peer() == Peer.EMBEDDED

@@ -56,38 +56,24 @@ public record Plan(
                 .toList();
     }
 
-    /** Whether this is measured: limits don't do everything, and a table of ten columns takes single puts and gets on one shard. */
+    /** Whether this is measured. A map without a store asks no shard, and a table of ten columns takes single puts and gets on one. */
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
-            case BATCHES -> workload == Workload.PUT;
             case DIRECT ->
                 workload == Workload.PUT_ALL || workload == Workload.PUT_ALL_1000 || workload == Workload.GET_ALL;
-            case EMPTY, NO_STORE -> !workload.cold() && !workload.delayed() && workload != Workload.ZIPF;
+            case NO_STORE -> !workload.cold() && !workload.delayed() && workload != Workload.ZIPF;
             // Its entries do not expire between the steps, so no key would be cold.
             case KEPT -> !workload.cold();
-            // Their puts are too slow to bring the keys into memory before the first of them expire.
+            // Its puts are too slow to bring the keys into memory before the first of them expire.
             // The backlog of one open step takes it half a minute, which a run with a time limit cannot spare.
             case GENERIC -> !workload.cached() && (workload != Workload.OPEN || finishIn.isZero());
-            case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
             case TABLE, TABLE_JDBC ->
                 workload.entries() == 1
                         && workload != Workload.DELETE
                         && workload != Workload.COUNTER
                         && !workload.delayed();
             case RESILIENT, BASELINE, OBJECTS -> workload != Workload.COUNTER;
-            case THROUGHLINE,
-                    PLAIN,
-                    STANDBYS,
-                    NEAR,
-                    EMBEDDED,
-                    RIGHTS,
-                    SECURE,
-                    MAPSTORE,
-                    MAPSTORE_271,
-                    JDBC,
-                    LOOK_ASIDE,
-                    IGNITE,
-                    INFINISPAN -> true;
+            case THROUGHLINE, NEAR, EMBEDDED, SECURE, MAPSTORE, JDBC, IGNITE, INFINISPAN -> true;
         };
     }
 

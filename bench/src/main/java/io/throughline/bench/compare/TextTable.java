@@ -72,8 +72,6 @@ public final class TextTable {
                     .ifPresent(share -> add("Objects under long keys reach %s of the rate of text", brackets(share)));
             outcome.shareOfText(Peer.TABLE, workload, inFlight)
                     .ifPresent(share -> add("Rows of ten columns reach %s of the rate of text", brackets(share)));
-            outcome.shareOfText(Peer.PLAIN, workload, inFlight)
-                    .ifPresent(share -> add("The plain map reaches %s of the rate of kv", brackets(share)));
             outcome.shareOfText(Peer.KEPT, workload, inFlight)
                     .ifPresent(share -> add("The map with keep-for reaches %s of the rate of kv", brackets(share)));
             for (Peer base : List.of(Peer.THROUGHLINE, Peer.JDBC)) {
@@ -98,10 +96,6 @@ public final class TextTable {
                             inFlight,
                             measured -> measured.cost().missShare())
                     .ifPresent(share -> add("With keep-for, %s times as many gets ask a shard", brackets(share)));
-        }
-        if (workload == Workload.PUT) {
-            outcome.shareOfLimit(workload, inFlight)
-                    .ifPresent(share -> add("Throughline reaches %s of the smaller limit", brackets(share)));
         }
     }
 

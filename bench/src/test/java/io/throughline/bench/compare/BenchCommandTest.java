@@ -196,7 +196,7 @@ final class BenchCommandTest {
     void the_list_names_peers_and_workloads() {
         assertThat(bench("--list")).isZero();
 
-        assertThat(out.toString()).contains("mapstore-271", "look-aside", "read-cold");
+        assertThat(out.toString()).contains("mapstore", "table-jdbc", "read-cold");
     }
 
     @Test

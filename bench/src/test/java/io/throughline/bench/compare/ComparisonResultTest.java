@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class ComparisonResultTest {
 
     private static final Plan PLAN = new Plan(
-            List.of(Peer.THROUGHLINE, Peer.JDBC, Peer.EMPTY),
+            List.of(Peer.THROUGHLINE, Peer.JDBC, Peer.NO_STORE),
             List.of(Workload.PUT),
             List.of(64),
             3,
@@ -84,13 +84,9 @@ final class ComparisonResultTest {
     @Test
     void the_peers_on_a_table_are_compared_with_throughline_on_a_table() {
         ComparisonResult outcome = outcome(List.of(
-                measured(0, Peer.THROUGHLINE, 1000),
-                measured(0, Peer.TABLE, 600),
-                measured(0, Peer.TABLE_JDBC, 200),
-                measured(0, Peer.TABLE_GENERIC, 20)));
+                measured(0, Peer.THROUGHLINE, 1000), measured(0, Peer.TABLE, 600), measured(0, Peer.TABLE_JDBC, 200)));
 
         assertThat(outcome.ratio(Peer.TABLE_JDBC, Workload.PUT, 64)).contains(new Spread(3, 3, 3));
-        assertThat(outcome.ratio(Peer.TABLE_GENERIC, Workload.PUT, 64)).contains(new Spread(30, 30, 30));
     }
 
     private static ComparisonResult outcome(List<Measurement> measurements) {
@@ -101,7 +97,9 @@ final class ComparisonResultTest {
     void every_round_begins_with_another_peer_and_has_all_of_them() {
         List<List<Peer>> orders = IntStream.range(0, 3).mapToObj(PLAN::order).toList();
 
-        assertThat(orders).extracting(order -> order.get(0)).containsExactly(Peer.THROUGHLINE, Peer.JDBC, Peer.EMPTY);
+        assertThat(orders)
+                .extracting(order -> order.get(0))
+                .containsExactly(Peer.THROUGHLINE, Peer.JDBC, Peer.NO_STORE);
         assertThat(orders).allSatisfy(order -> assertThat(order).containsExactlyInAnyOrderElementsOf(PLAN.peers()));
     }
 
@@ -110,7 +108,7 @@ final class ComparisonResultTest {
         List<Peer> second = PLAN.order(1);
 
         assertThat(second.indexOf(Peer.JDBC)).isNotEqualTo(second.indexOf(Peer.THROUGHLINE) + 1);
-        assertThat(second.indexOf(Peer.EMPTY)).isNotEqualTo(second.indexOf(Peer.JDBC) + 1);
+        assertThat(second.indexOf(Peer.NO_STORE)).isNotEqualTo(second.indexOf(Peer.JDBC) + 1);
     }
 
     @Test
@@ -153,22 +151,9 @@ final class ComparisonResultTest {
     }
 
     @Test
-    void the_limit_is_the_smaller_one_of_each_round() {
-        ComparisonResult outcome = outcome(List.of(
-                measured(0, Peer.THROUGHLINE, 500),
-                measured(0, Peer.EMPTY, 1000),
-                measured(0, Peer.BATCHES, 2000),
-                measured(1, Peer.THROUGHLINE, 700),
-                measured(1, Peer.EMPTY, 3000),
-                measured(1, Peer.BATCHES, 1000),
-                measured(2, Peer.THROUGHLINE, 700)));
-
-        assertThat(outcome.shareOfLimit(Workload.PUT, 64)).contains(new Spread(0.6, 0.5, 0.7));
-    }
-
-    @Test
     void a_comparison_that_ended_early_says_what_is_missing() {
-        ComparisonResult outcome = outcome(List.of(measured(0, Peer.THROUGHLINE, 500), measured(0, Peer.EMPTY, 1000)));
+        ComparisonResult outcome =
+                outcome(List.of(measured(0, Peer.THROUGHLINE, 500), measured(0, Peer.NO_STORE, 1000)));
 
         assertThat(outcome.stepsMissing()).isEqualTo(7);
         assertThat(TextTable.lines(outcome))
@@ -198,9 +183,9 @@ final class ComparisonResultTest {
     void what_was_not_measured_is_empty_and_not_zero() {
         ComparisonResult outcome = outcome(List.of(measured(0, Peer.THROUGHLINE, 2000)));
 
-        assertThat(outcome.spread(Peer.EMPTY, Workload.PUT, 64, Measurement::perSecond))
+        assertThat(outcome.spread(Peer.NO_STORE, Workload.PUT, 64, Measurement::perSecond))
                 .isEmpty();
-        assertThat(outcome.ratio(Peer.EMPTY, Workload.PUT, 64)).isEmpty();
+        assertThat(outcome.ratio(Peer.NO_STORE, Workload.PUT, 64)).isEmpty();
     }
 
     @Test
@@ -219,10 +204,9 @@ final class ComparisonResultTest {
 
     @Test
     void a_limit_is_measured_where_it_is_one() {
-        assertThat(PLAN.includes(Peer.EMPTY, Workload.READ_COLD)).isFalse();
+        assertThat(PLAN.includes(Peer.NO_STORE, Workload.READ_COLD)).isFalse();
         assertThat(PLAN.includes(Peer.GENERIC, Workload.READ_CACHED)).isFalse();
-        assertThat(PLAN.includes(Peer.BATCHES, Workload.PUT)).isTrue();
-        assertThat(PLAN.includes(Peer.BATCHES, Workload.MIXED)).isFalse();
+        assertThat(PLAN.includes(Peer.NO_STORE, Workload.PUT)).isTrue();
     }
 
     @Test

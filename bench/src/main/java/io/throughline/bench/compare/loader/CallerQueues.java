@@ -1,7 +1,7 @@
 package io.throughline.bench.compare.loader;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -13,10 +13,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Callers that wait in queues for a thread to perform their operation. A caller's time counts from when it was answered
+ * Callers that wait in a queue for a thread to perform their operation. A caller's time counts from when it was answered
  * last, so waiting for a thread is part of it. Runs once.
  */
 final class CallerQueues {
@@ -32,8 +31,7 @@ final class CallerQueues {
     private final LongAdder overtimeNanos = new LongAdder();
 
     private final ExecutorService threads;
-    private final List<BlockingClient.Lane> lanes;
-    private final List<BlockingQueue<Waiting>> queues = new ArrayList<>();
+    private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
     private final AtomicBoolean exhausted = new AtomicBoolean();
 
     /** @param threads which outlive it, so that what they allocate can be read afterwards */
@@ -43,8 +41,6 @@ final class CallerQueues {
         this.callers = callers;
         this.endNanos = endNanos;
         this.threads = threads;
-        this.lanes = client.lanes(callers);
-        lanes.forEach(lane -> queues.add(new LinkedBlockingQueue<>()));
     }
 
     /**
@@ -57,13 +53,7 @@ final class CallerQueues {
         for (int caller = 0; caller < callers; caller++) {
             enqueue(true);
         }
-        List<Callable<Object>> work = new ArrayList<>();
-        for (int lane = 0; lane < lanes.size(); lane++) {
-            int number = lane;
-            for (int each = 0; each < lanes.get(lane).threads(); each++) {
-                work.add(Executors.callable(() -> work(number)));
-            }
-        }
+        List<Callable<Object>> work = Collections.nCopies(client.threads(callers), Executors.callable(this::work));
         for (Future<Object> done : threads.invokeAll(work)) {
             try {
                 done.get();
@@ -72,7 +62,7 @@ final class CallerQueues {
             }
         }
         // What no thread took was never sent: nothing may be said of it.
-        queues.forEach(queue -> queue.forEach(waiting -> calls.withdraw(waiting.call())));
+        queue.forEach(waiting -> calls.withdraw(waiting.call()));
         return (endNanos - begin + overtimeNanos.sum() / (double) callers) / 1e9;
     }
 
@@ -84,31 +74,19 @@ final class CallerQueues {
             overtimeNanos.add(now - endNanos);
             exhausted.set(true);
         } else {
-            queueOf(call).add(new Waiting(call, now));
+            queue.add(new Waiting(call, now));
         }
     }
 
-    private BlockingQueue<Waiting> queueOf(Call call) {
-        int shard = lanes.size() == 1 ? 0 : client.shardOf(call.name());
-        return queues.get(shard);
-    }
-
-    private void work(int lane) {
-        List<Waiting> taken = new ArrayList<>();
+    private void work() {
         try {
             for (boolean starting = true; starting || System.nanoTime() - endNanos < 0; starting = false) {
-                Waiting first = queues.get(lane).poll(10, TimeUnit.MILLISECONDS);
-                if (first == null && exhausted.get()) {
-                    break;
-                }
-                if (first != null) {
-                    taken.add(first);
-                    queues.get(lane).drainTo(taken, lanes.get(lane).most() - 1);
+                Waiting taken = queue.poll(10, TimeUnit.MILLISECONDS);
+                if (taken != null) {
                     perform(taken);
-                    for (int answered = 0; answered < taken.size(); answered++) {
-                        enqueue(false);
-                    }
-                    taken.clear();
+                    enqueue(false);
+                } else if (exhausted.get()) {
+                    break;
                 }
             }
         } catch (InterruptedException e) {
@@ -116,18 +94,11 @@ final class CallerQueues {
         }
     }
 
-    private void perform(List<Waiting> taken) {
+    private void perform(Waiting taken) {
         try {
-            List<? extends @Nullable Object> answers =
-                    client.perform(taken.stream().map(Waiting::call).toList());
-            for (int each = 0; each < taken.size(); each++) {
-                calls.succeeded(
-                        taken.get(each).call(),
-                        answers.get(each),
-                        taken.get(each).since());
-            }
+            calls.succeeded(taken.call(), client.perform(taken.call()), taken.since());
         } catch (SQLException | RuntimeException e) {
-            taken.forEach(waiting -> calls.failed(waiting.call(), e));
+            calls.failed(taken.call(), e);
         }
     }
 }

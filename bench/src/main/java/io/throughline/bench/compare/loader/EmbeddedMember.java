@@ -8,8 +8,6 @@ import io.throughline.mapstore.Throughline;
 import io.throughline.member.config.HazelcastYaml;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -46,21 +44,12 @@ final class EmbeddedMember implements BlockingClient, AutoCloseable {
     }
 
     @Override
-    public List<Lane> lanes(int inFlight) {
-        return List.of(new Lane(ANY, inFlight, 1));
+    public int threads(int callers) {
+        return callers;
     }
 
     @Override
-    public int shardOf(String key) {
-        return ANY;
-    }
-
-    @Override
-    public List<? extends @Nullable Object> perform(List<Call> calls) {
-        return Collections.singletonList(perform(calls.get(0)));
-    }
-
-    private @Nullable Object perform(Call call) {
+    public @Nullable Object perform(Call call) {
         return switch (call.kind()) {
             case GET -> map.get(call.name());
             case GET_ALL -> map.getAll(call.nameSet());

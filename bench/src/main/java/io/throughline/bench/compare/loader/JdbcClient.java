@@ -4,14 +4,13 @@ import io.throughline.bench.compare.peers.RowStatements;
 import io.throughline.bench.compare.peers.ShardPools;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Straight to the shards: one statement an operation, and a commit each. */
-class JdbcClient implements BlockingClient {
+final class JdbcClient implements BlockingClient {
 
     private final ShardPools pools;
     private final RowStatements rows;
@@ -25,22 +24,12 @@ class JdbcClient implements BlockingClient {
     }
 
     @Override
-    public List<Lane> lanes(int inFlight) {
-        return List.of(new Lane(ANY, Math.min(inFlight, threads), 1));
+    public int threads(int callers) {
+        return Math.min(callers, threads);
     }
 
     @Override
-    public int shardOf(String key) {
-        return pools.shardOf(key);
-    }
-
-    @Override
-    public List<? extends @Nullable Object> perform(List<Call> calls) throws SQLException {
-        return Collections.singletonList(perform(calls.get(0)));
-    }
-
-    @Nullable
-    Object perform(Call call) throws SQLException {
+    public @Nullable Object perform(Call call) throws SQLException {
         return switch (call.kind()) {
             case PUT -> put(call.name(), call.value());
             case GET -> get(call.name());
@@ -51,27 +40,27 @@ class JdbcClient implements BlockingClient {
         };
     }
 
-    final @Nullable Object put(String key, String value) throws SQLException {
+    private @Nullable Object put(String key, String value) throws SQLException {
         try (Connection connection = pools.connect(pools.shardOf(key))) {
             rows.upsert(connection, key, value);
         }
         return null;
     }
 
-    final @Nullable String get(String key) throws SQLException {
+    private @Nullable String get(String key) throws SQLException {
         try (Connection connection = pools.connect(pools.shardOf(key))) {
             return rows.select(connection, key);
         }
     }
 
-    final @Nullable Object delete(String key) throws SQLException {
+    private @Nullable Object delete(String key) throws SQLException {
         try (Connection connection = pools.connect(pools.shardOf(key))) {
             rows.delete(connection, key);
         }
         return null;
     }
 
-    final @Nullable Object putAll(Map<String, String> entries) throws SQLException {
+    private @Nullable Object putAll(Map<String, String> entries) throws SQLException {
         Map<Integer, Map<String, String>> parts = new HashMap<>();
         entries.forEach((key, value) -> parts.computeIfAbsent(pools.shardOf(key), shard -> new HashMap<>())
                 .put(key, value));
@@ -83,7 +72,7 @@ class JdbcClient implements BlockingClient {
         return null;
     }
 
-    final Map<String, String> getAll(java.util.Set<String> keys) throws SQLException {
+    private Map<String, String> getAll(java.util.Set<String> keys) throws SQLException {
         Map<Integer, List<String>> parts = new HashMap<>();
         keys.forEach(key -> parts.computeIfAbsent(pools.shardOf(key), shard -> new java.util.ArrayList<>())
                 .add(key));
@@ -96,7 +85,7 @@ class JdbcClient implements BlockingClient {
         return found;
     }
 
-    final String increment(String key) throws SQLException {
+    private String increment(String key) throws SQLException {
         try (Connection connection = pools.connect(pools.shardOf(key))) {
             return rows.increment(connection, key);
         }

@@ -4,7 +4,6 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.zaxxer.hikari.HikariDataSource;
 import io.throughline.bench.compare.peers.AsyncMap;
 import io.throughline.bench.compare.peers.Customer;
@@ -14,7 +13,6 @@ import io.throughline.bench.compare.peers.Peer;
 import io.throughline.bench.compare.peers.PeerMember;
 import io.throughline.bench.compare.peers.RowStatements;
 import io.throughline.bench.compare.peers.ShardPools;
-import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.format.TextObject;
 import io.throughline.bench.load.ledger.KeyLedger;
 import io.throughline.bench.load.ledger.KeyNames;
@@ -50,9 +48,6 @@ final class Loader implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(40);
-    /** Batches under way on each shard: while one commits, the next is made. Other numbers were not measured. */
-    private static final int LANES = 2;
-
     private static final int KEYS_OF_FILL = 5_000;
 
     private final LoaderSetup setup;
@@ -86,18 +81,13 @@ final class Loader implements AutoCloseable {
             case MAP_PER_SHARD -> new MapClient(hazelcast(mapOfEachShard()), shardOf());
             case OTHER_PER_SHARD -> new MapClient(ofOtherGrid(), shardOf());
             case TABLE_JSON -> new MapClient(List.of(customersAsJson()), key -> 0);
-            case TABLE_RECORDS -> new MapClient(List.of(customersAsRecords()), key -> 0);
-            case MEMBER, JDBC, BATCHES, LOOK_ASIDE, TABLE_JDBC -> null;
+            case MEMBER, JDBC, TABLE_JDBC -> null;
         };
         this.blocking = switch (setup.peer().access()) {
-            case MAP, RESILIENT, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON, TABLE_RECORDS -> null;
+            case MAP, RESILIENT, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON -> null;
             case MEMBER -> embeddedMember();
             case TABLE_JDBC -> customersByJdbc();
             case JDBC -> new JdbcClient(pools(setup.connections()), rows(), setup.connections());
-            case BATCHES -> new BatchClient(pools(LANES * shards()), rows(), LANES);
-            case LOOK_ASIDE ->
-                new LookAsideClient(
-                        pools(setup.connections()), rows(), setup.connections(), client().getMap(PeerMember.MAP));
         };
         this.sending = sending();
     }
@@ -149,19 +139,6 @@ final class Loader implements AutoCloseable {
                 threads);
     }
 
-    private AsyncMap customersAsRecords() {
-        IMap<Object, GenericRecord> map = client().getMap(PeerMember.mapOfShard(0));
-        // A loaded row has a schema of GenericMapStore's. The client must fetch it now, because a response thread that
-        // does so
-        // waits for itself.
-        map.get(KeyForm.LONG.key(names.name(0)));
-        return new ObjectsMap<>(
-                map,
-                (id, text) -> Customer.of(id, text).compact(),
-                row -> Objects.requireNonNullElse(row.getString("note"), ""),
-                threads);
-    }
-
     /** It has as many connections to the first shard as the peer jdbc has. */
     private BlockingClient customersByJdbc() {
         int connections = setup.connections() / shards();
@@ -206,14 +183,8 @@ final class Loader implements AutoCloseable {
                     .getEvictionConfig()
                     .setSize(setup.keys() + 1);
         }
-        LocalUsers users = new LocalUsers(grid.file());
         if (setup.peer() == Peer.SECURE) {
-            users.login(Peer.USER).applyTo(config);
-        } else if (setup.peer() == Peer.RIGHTS) {
-            // This random password stays on loopback, and ends with the run.
-            config.getSecurityConfig()
-                    .setUsernamePasswordIdentityConfig(
-                            Peer.USER, users.password(Peer.USER).value());
+            new LocalUsers(grid.file()).login(Peer.USER).applyTo(config);
         }
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         open.add(client::shutdown);

@@ -1,7 +1,6 @@
 package io.throughline.bench.compare.loader;
 
 import java.sql.SQLException;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -47,7 +46,7 @@ interface Sending {
         public void send(Calls calls, Call call, long sinceNanos, Runnable answered) {
             threads.execute(() -> {
                 try {
-                    calls.succeeded(call, client.perform(List.of(call)).get(0), sinceNanos);
+                    calls.succeeded(call, client.perform(call), sinceNanos);
                 } catch (SQLException | RuntimeException e) {
                     calls.failed(call, e);
                 } finally {

@@ -1,8 +1,6 @@
 package io.throughline.bench.compare.peers;
 
 import com.hazelcast.core.HazelcastJsonValue;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.bench.load.ledger.StampedValues;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -63,21 +61,5 @@ public record Customer(
         String json = row.getValue();
         int start = json.indexOf(NOTE) + NOTE.length();
         return json.substring(start, json.indexOf('"', start));
-    }
-
-    /** Returns the value that GenericMapStore takes. */
-    public GenericRecord compact() {
-        return GenericRecordBuilder.compact("customer")
-                .setInt64("id", id)
-                .setString("name", name)
-                .setString("email", email)
-                .setDecimal("balance", balance)
-                .setInt32("visits", visits)
-                .setFloat64("score", score)
-                .setBoolean("active", active)
-                .setDate("born", born)
-                .setTimestamp("seen", seen)
-                .setString("note", note)
-                .build();
     }
 }

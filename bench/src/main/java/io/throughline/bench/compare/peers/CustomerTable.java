@@ -8,8 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL for a table of ten typed columns, such as a user already has. It has no {@code uuid} or {@code timestamptz} column, because
- * GenericMapStore knows neither of these type names. Immutable.
+ * The SQL for a table of ten typed columns, such as a user already has. Immutable.
  */
 public record CustomerTable(String schema) {
 

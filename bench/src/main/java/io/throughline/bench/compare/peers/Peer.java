@@ -26,9 +26,7 @@ public enum Peer {
             Grid.THROUGHLINE,
             Access.RESILIENT),
     BASELINE("another build of Throughline, whose jars --baseline names", Grid.THROUGHLINE, Access.MAP),
-    STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
-    PLAIN("Throughline with semantics: plain, as the maps of --drop-in have", Grid.THROUGHLINE, Access.MAP),
     KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
     NEAR("Throughline with a Near Cache in the client, which has room for all keys", Grid.THROUGHLINE, Access.MAP),
     EMBEDDED(
@@ -36,16 +34,15 @@ public enum Peer {
                     + " and its costs count as the client's",
             Grid.THROUGHLINE,
             Access.MEMBER),
-    RIGHTS("Throughline that checks an ordinary user's rights, without any TLS", Grid.THROUGHLINE, Access.MAP),
-    SECURE("Throughline that checks those rights, with TLS for clients and members", Grid.THROUGHLINE, Access.MAP),
+    SECURE(
+            "Throughline that checks an ordinary user's rights, with TLS for clients and members",
+            Grid.THROUGHLINE,
+            Access.MAP),
     MAPSTORE(
             "a MapStore of one upsert a store, HikariCP, Hazelcast's default pool of 16 threads",
-            Grid.UPSERT_16,
+            Grid.UPSERT,
             Access.MAP),
-    MAPSTORE_271(
-            "the same on threads as Throughline has them, 271 in a pool of their own", Grid.UPSERT_271, Access.MAP),
     JDBC("straight JDBC to the shards, one upsert a put, no grid", Grid.NONE, Access.JDBC),
-    LOOK_ASIDE("look-aside: upsert by JDBC, then map.delete; a get that misses fills", Grid.PLAIN, Access.LOOK_ASIDE),
     GENERIC("Hazelcast 5.6's GenericMapStore, write-through, a map for each shard", Grid.GENERIC, Access.MAP_PER_SHARD),
     IGNITE(
             "Apache Ignite 2.18 with its CacheJdbcPojoStore, write-through, a cache for each shard",
@@ -60,10 +57,6 @@ public enum Peer {
             Grid.THROUGHLINE,
             Access.TABLE_JSON),
     TABLE_JDBC("straight JDBC to such a table, one upsert a put; compared with table", Grid.NONE, Access.TABLE_JDBC),
-    TABLE_GENERIC(
-            "Hazelcast 5.6's GenericMapStore on such a table; compared with table", Grid.GENERIC, Access.TABLE_RECORDS),
-    BATCHES("limit: the same rows in batches over JDBC, no grid", Grid.NONE, Access.BATCHES),
-    EMPTY("limit: the same grid with a MapStore that stores nothing", Grid.EMPTY, Access.MAP),
     NO_STORE("limit: the same grid, a map without a MapStore", Grid.PLAIN, Access.MAP);
 
     /** What its members run. */
@@ -71,9 +64,7 @@ public enum Peer {
         /** No members. */
         NONE,
         THROUGHLINE,
-        UPSERT_16,
-        UPSERT_271,
-        EMPTY,
+        UPSERT,
         /** A map without a store. */
         PLAIN,
         GENERIC,
@@ -94,12 +85,8 @@ public enum Peer {
         /** Likewise, with the client of a grid that isn't Hazelcast. */
         OTHER_PER_SHARD,
         JDBC,
-        BATCHES,
-        LOOK_ASIDE,
         /** A map whose values are {@link Customer}s as JSON. */
         TABLE_JSON,
-        /** A map whose values are {@link Customer}s as Compact records. */
-        TABLE_RECORDS,
         TABLE_JDBC
     }
 
@@ -125,7 +112,7 @@ public enum Peer {
         this.access = access;
     }
 
-    /** As on the command line: {@code look-aside}. */
+    /** As on the command line: {@code table-jdbc}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -152,7 +139,7 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS || this == PLAIN || this == KEPT || this == NEAR || this == RESILIENT || this == DIRECT
+        return this == OBJECTS || this == KEPT || this == NEAR || this == RESILIENT || this == DIRECT
                 ? id()
                 : PeerMember.MAP;
     }
@@ -195,21 +182,21 @@ public enum Peer {
 
     /** Whether its rows are in a {@link CustomerTable}. */
     public boolean hasColumns() {
-        return this == TABLE || this == TABLE_JDBC || this == TABLE_GENERIC;
+        return this == TABLE || this == TABLE_JDBC;
     }
 
     /** Returns the peer of Throughline's that this one is compared with. */
     public Peer comparedWith() {
-        return this == TABLE_JDBC || this == TABLE_GENERIC ? TABLE : THROUGHLINE;
+        return this == TABLE_JDBC ? TABLE : THROUGHLINE;
     }
 
     /** Whether it is a second grid of Throughline's. Two grids in one database would fence each other. */
     public boolean hasOwnDatabase() {
-        return this == STANDBYS || this == BASELINE || this == EMBEDDED || hasLogins();
+        return this == BASELINE || this == EMBEDDED || hasLogins();
     }
 
     public boolean hasLogins() {
-        return this == RIGHTS || this == SECURE;
+        return this == SECURE;
     }
 
     /** Returns the peer whose members serve this one. */
@@ -219,6 +206,6 @@ public enum Peer {
 
     /** Whether an acknowledged put is on the shards. */
     public boolean stores() {
-        return this != EMPTY && this != NO_STORE;
+        return this != NO_STORE;
     }
 }

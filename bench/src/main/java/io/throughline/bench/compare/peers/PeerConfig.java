@@ -28,12 +28,10 @@ record PeerConfig(Peer peer, GridConfig grid, int connections) {
         map.setMapStoreConfig(store);
         config.setMapConfigs(Map.of(PeerMember.MAP, map));
         switch (peer.grid()) {
-            case UPSERT_16 -> {
+            case UPSERT -> {
                 upsert(store);
                 config.getExecutorConfig(OFFLOADED).setPoolSize(DEFAULT_THREADS);
             }
-            case UPSERT_271 -> upsert(store);
-            case EMPTY -> store.setClassName(EmptyMapStore.class.getName());
             case PLAIN -> store.setEnabled(false);
             case GENERIC -> {
                 store.setEnabled(false);
@@ -58,8 +56,7 @@ record PeerConfig(Peer peer, GridConfig grid, int connections) {
         config.getJetConfig().setEnabled(true);
         // It runs on Hazelcast's SQL and so on Jet, whose jobs are Java objects that the shipped filter refuses.
         config.getSerializationConfig().setJavaSerializationFilterConfig(null);
-        int shards = peer.hasColumns() ? 1 : grid.shards().size();
-        for (int shard = 0; shard < shards; shard++) {
+        for (int shard = 0; shard < grid.shards().size(); shard++) {
             String name = JDBC + shard;
             config.addDataConnectionConfig(new DataConnectionConfig(name)
                     .setType(JDBC)
@@ -73,15 +70,10 @@ record PeerConfig(Peer peer, GridConfig grid, int connections) {
                     .setEnabled(true)
                     .setClassName("com.hazelcast.mapstore.GenericMapStore")
                     .setProperty("data-connection-ref", name)
-                    .setProperty("load-all-keys", "false");
-            if (peer.hasColumns()) {
-                store.setProperty("external-name", new CustomerTable(peer.schema()).name())
-                        .setProperty("id-column", "id");
-            } else {
-                store.setProperty("external-name", peer.schema() + ".entries")
-                        .setProperty("id-column", "key")
-                        .setProperty("single-column-as-value", "true");
-            }
+                    .setProperty("load-all-keys", "false")
+                    .setProperty("external-name", peer.schema() + ".entries")
+                    .setProperty("id-column", "key")
+                    .setProperty("single-column-as-value", "true");
             config.addMapConfig(
                     new MapConfig(map).setName(PeerMember.mapOfShard(shard)).setMapStoreConfig(store));
         }

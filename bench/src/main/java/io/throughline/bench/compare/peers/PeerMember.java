@@ -6,8 +6,6 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
-import io.throughline.mapstore.hazelcast.StorePool;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -40,9 +38,6 @@ public final class PeerMember {
         GridConfig grid = new GridConfigReader().read(Path.of(arguments[2]));
         new PeerConfig(peer, grid, Integer.parseInt(arguments[4])).applyTo(config);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
-        if (peer.grid() == Peer.Grid.UPSERT_271 || peer.grid() == Peer.Grid.EMPTY) {
-            StorePool.register(MemberInternals.of(member), grid.partitions(), true);
-        }
         System.out.println("joined");
         while (System.in.read() >= 0) {
             // Nothing is said to it.

@@ -59,10 +59,6 @@ public final class ShardPools implements AutoCloseable {
         return source;
     }
 
-    public int shards() {
-        return pools.size();
-    }
-
     /** Which shard a key's row is on: partition p is on shard p mod n in a new grid. */
     public int shardOf(String key) {
         return KeyPartition.of(key, partitions) % pools.size();

@@ -37,7 +37,7 @@ public record ClassPaths(Path folder, @Nullable Path baseline) {
     List<String> ofMember(Peer peer) {
         return switch (peer.grid()) {
             case THROUGHLINE -> peer == Peer.BASELINE ? jarsIn(Objects.requireNonNull(baseline)) : own();
-            case NONE, UPSERT_16, UPSERT_271, EMPTY, PLAIN -> own();
+            case NONE, UPSERT, PLAIN -> own();
             case GENERIC -> after(jars(peer), entry -> !entry.matches(HAZELCAST));
             case OTHER -> after(jars(peer), entry -> true);
         };
@@ -58,7 +58,7 @@ public record ClassPaths(Path folder, @Nullable Path baseline) {
     }
 
     private List<String> jars(Peer peer) {
-        Path jars = folder.resolve((peer == Peer.TABLE_GENERIC ? Peer.GENERIC : peer).id());
+        Path jars = folder.resolve(peer.id());
         if (!Files.isDirectory(jars)) {
             throw new CommandFailed(
                     ExitCode.FAILED,

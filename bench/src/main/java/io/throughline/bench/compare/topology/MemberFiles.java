@@ -41,14 +41,10 @@ final class MemberFiles {
                 + MAJORITY;
     }
 
-    /** Returns a throughline.yaml whose members create their own schema. The baseline's has only the keys that release 0.1.0 knows. */
+    /** Returns a throughline.yaml whose members create their own schema. */
     static String inOwnDatabase(Peer peer, String throughlineYaml) {
-        return throughlineYaml
-                        .replace("database: {", "database: {name: " + peer.id() + ", ")
-                        .replaceAll("(?m)^(members:|whole-map-calls:|  objects:).*\n", "")
+        return throughlineYaml.replace("database: {", "database: {name: " + peer.id() + ", ")
                 + "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
-                + (peer == Peer.STANDBYS ? "read: {from: standby}\n" : "")
-                + (peer == Peer.RIGHTS ? "security: {mode: accept}\n" : "")
                 + (peer == Peer.SECURE ? "security: {mode: require}\n" : "");
     }
 }

@@ -50,7 +50,7 @@ public final class Members implements AutoCloseable {
             switch (peer.grid()) {
                 case NONE -> {}
                 case THROUGHLINE -> members.startThroughline(peer, place);
-                case UPSERT_16, UPSERT_271, EMPTY, PLAIN, GENERIC -> members.startPeer(peer, place);
+                case UPSERT, PLAIN, GENERIC -> members.startPeer(peer, place);
                 case OTHER -> members.startOther(peer, place);
             }
             if (peer.hasLogins()) {

@@ -47,10 +47,6 @@ public final class SharedShards implements AutoCloseable {
     private static final String KEPT_MAP = "  %s: {value-format: text, outside-writes: seen-at-once, keep-for: %dh}\n"
             .formatted(Peer.KEPT.map().name(), Peer.KEEP_FOR.toHours());
 
-    /** The same holds for this map, because of its purge. */
-    private static final String PLAIN_MAP = "  %s: {value-format: text, semantics: plain, max-value-bytes: %s}\n"
-            .formatted(Peer.PLAIN.map().name(), Peer.PLAIN.map().maxValueBytes());
-
     /** The Near Cache has a map of its own, so that other peers' puts cause no invalidations. */
     private static final String NEAR_MAP = "  %s: {value-format: text, max-value-bytes: %s}\n"
             .formatted(Peer.NEAR.map().name(), Peer.NEAR.map().maxValueBytes());
@@ -140,8 +136,7 @@ public final class SharedShards implements AutoCloseable {
             String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP + RESILIENT_MAP + DIRECT_MAP);
             Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
-        Files.writeString(
-                files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP + PLAIN_MAP));
+        Files.writeString(files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP));
 
         Throughline.open(files.migrationYaml()).close();
         settings = Files.readString(throughlineYaml());
@@ -187,8 +182,7 @@ public final class SharedShards implements AutoCloseable {
     }
 
     private String settingsFor(List<Peer> peers) {
-        String yaml = withMap(
-                settings, (peers.contains(Peer.KEPT) ? KEPT_MAP : "") + (peers.contains(Peer.PLAIN) ? PLAIN_MAP : ""));
+        String yaml = withMap(settings, peers.contains(Peer.KEPT) ? KEPT_MAP : "");
         if (!peers.contains(Peer.TABLE)) {
             return yaml;
         }
@@ -296,20 +290,17 @@ public final class SharedShards implements AutoCloseable {
             int shardCount)
             throws SQLException, IOException {
         boolean ours = peer.hasThroughlinesTable();
-        // The members would otherwise fill in the lifetime of each row while they are measured.
-        boolean plain = peer == Peer.PLAIN;
-        String columns = " (key, value, partition, written_at" + (plain ? ", ttl_ms, max_idle_ms)" : ")");
         var copy = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
-                .copyIn("COPY " + table(peer) + (ours ? columns : "") + " FROM STDIN");
+                .copyIn("COPY " + table(peer) + (ours ? " (key, value, partition, written_at)" : "") + " FROM STDIN");
         StringBuilder rows = new StringBuilder();
         for (int key = 0; key < names.count(); key++) {
             String name = names.name(key);
             int partition = peer.partition(name, partitions);
             if (partition % shardCount == shard) {
                 rows.append(columns(peer, name, values.of(key, 1)));
-                rows.append(ours ? "\t" + partition + "\tnow" + (plain ? "\t0\t0\n" : "\n") : "\n");
+                rows.append(ours ? "\t" + partition + "\tnow\n" : "\n");
             }
             if (key % COPY_ROWS == COPY_ROWS - 1 || key == names.count() - 1) {
                 byte[] bytes = rows.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8);

@@ -10,7 +10,6 @@ import io.throughline.bench.load.ledger.PutStatus;
 import io.throughline.bench.load.ledger.StampedValues;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -224,42 +223,33 @@ final class CallsTest {
         assertThat(seconds).isBetween(0.02, untilTheLastAnswer - 0.3);
     }
 
-    /** Notes how many it is given at once. */
-    private static final class Batching implements BlockingClient {
+    /** Counts the calls that its two threads have performed. */
+    private static final class Counting implements BlockingClient {
 
-        private final List<Integer> sizes = java.util.Collections.synchronizedList(new ArrayList<>());
+        private final AtomicInteger performed = new AtomicInteger();
 
         @Override
-        public List<Lane> lanes(int inFlight) {
-            return List.of(new Lane(0, 1, 10), new Lane(1, 1, 10));
+        public int threads(int callers) {
+            return 2;
         }
 
         @Override
-        public int shardOf(String key) {
-            return Math.floorMod(key.hashCode(), 2);
-        }
-
-        @Override
-        public List<? extends @Nullable Object> perform(List<Call> calls) {
-            assertThat(calls.stream().map(call -> shardOf(call.name())).distinct())
-                    .hasSize(1);
-            sizes.add(calls.size());
-            return java.util.Collections.nCopies(calls.size(), null);
+        public @Nullable Object perform(Call call) {
+            performed.incrementAndGet();
+            return null;
         }
     }
 
     @Test
-    void what_waits_for_a_shard_is_taken_together_up_to_the_bound() throws InterruptedException {
-        Batching client = new Batching();
+    void calls_that_still_wait_for_a_thread_at_the_end_are_not_counted() throws InterruptedException {
+        Counting client = new Counting();
         Calls calls = calls(Workload.PUT);
 
         ExecutorService threads = Executors.newCachedThreadPool();
         new CallerQueues(client, calls, 64, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200), threads).run();
         threads.shutdown();
 
-        assertThat(client.sizes).contains(10).allMatch(size -> size <= 10);
-        assertThat(calls.report(1, 0).operations())
-                .isEqualTo(client.sizes.stream().mapToInt(Integer::intValue).sum());
+        assertThat(calls.report(1, 0).operations()).isPositive().isEqualTo(client.performed.get());
     }
 
     @Test
@@ -267,7 +257,7 @@ final class CallsTest {
         Calls calls = calls(Workload.PUT);
 
         ExecutorService threads = Executors.newCachedThreadPool();
-        new CallerQueues(new Batching(), calls, 64, System.nanoTime(), threads).run();
+        new CallerQueues(new Counting(), calls, 64, System.nanoTime(), threads).run();
         threads.shutdown();
 
         assertThat(calls.report(1, 0).operations()).isPositive();

@@ -53,7 +53,7 @@ final class PeerConfigTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MAPSTORE", "MAPSTORE_271", "EMPTY", "NO_STORE", "LOOK_ASIDE", "GENERIC"})
+    @EnumSource(names = {"MAPSTORE", "NO_STORE", "GENERIC"})
     void a_peer_keeps_what_is_not_the_store(Peer peer) {
         MapConfig map = configured(peer).getMapConfig(peer == Peer.GENERIC ? "kv2" : "kv");
 
@@ -65,17 +65,14 @@ final class PeerConfigTest {
     }
 
     @Test
-    void the_afternoon_s_store_has_its_table_and_either_pool() {
-        Config small = configured(Peer.MAPSTORE);
-        Config large = configured(Peer.MAPSTORE_271);
+    void the_upsert_store_has_its_table_and_the_default_pool() {
+        Config config = configured(Peer.MAPSTORE);
 
-        assertThat(small.getExecutorConfig("hz:map-store-offloadable").getPoolSize())
+        assertThat(config.getExecutorConfig("hz:map-store-offloadable").getPoolSize())
                 .isEqualTo(16);
-        assertThat(large.getExecutorConfig("hz:map-store-offloadable").getPoolSize())
-                .isEqualTo(271);
-        assertThat(small.getMapConfig("kv").getMapStoreConfig().getClassName())
+        assertThat(config.getMapConfig("kv").getMapStoreConfig().getClassName())
                 .isEqualTo(UpsertMapStore.class.getName());
-        assertThat(small.getMapConfig("kv").getMapStoreConfig().getProperty("schema"))
+        assertThat(config.getMapConfig("kv").getMapStoreConfig().getProperty("schema"))
                 .isEqualTo("peer_mapstore");
     }
 
@@ -95,18 +92,6 @@ final class PeerConfigTest {
                                     .contains(hosts.get(shard)));
         }
         assertThat(config.getMapConfig("kv").getMapStoreConfig().isEnabled()).isFalse();
-    }
-
-    @Test
-    void the_generic_store_on_a_table_has_one_map_of_whole_rows() {
-        Config config = configured(Peer.TABLE_GENERIC);
-
-        assertThat(config.getDataConnectionConfigs()).hasSize(1);
-        assertThat(config.getMapConfig(PeerMember.mapOfShard(0))
-                        .getMapStoreConfig()
-                        .getProperties())
-                .containsEntry("external-name", "peer_table_generic.customers")
-                .doesNotContainKey("single-column-as-value");
     }
 
     @Test
