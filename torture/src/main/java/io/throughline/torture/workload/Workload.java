@@ -135,16 +135,14 @@ public enum Workload {
     }
 
     /**
-     * @param text what the keys' names begin with
+     * @param name what the keys' names begin with
      * @throws IllegalArgumentException if there is none of this name
      */
-    public static Workload named(String text) {
-        // Scripts for 0.5.0 name the keys of resilient clients with this ending.
-        String name = text.replaceFirst("-direct$", "");
+    public static Workload named(String name) {
         return Stream.of(values())
                 .filter(workload -> workload.prefix.equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there are no keys named '" + text + "', but "
+                .orElseThrow(() -> new IllegalArgumentException("there are no keys named '" + name + "', but "
                         + Stream.of(values()).map(workload -> workload.prefix).toList()));
     }
 

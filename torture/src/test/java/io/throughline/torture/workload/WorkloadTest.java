@@ -120,13 +120,6 @@ final class WorkloadTest {
     }
 
     @Test
-    void the_names_of_0_5_0_still_choose_their_kind_of_keys() {
-        for (String kind : List.of("reg", "list", "bulk", "timed", "table", "pattern", "plain")) {
-            assertThat(Workload.named(kind + "-direct")).isEqualTo(Workload.named(kind));
-        }
-    }
-
-    @Test
     void a_claim_is_never_taken_over() {
         List<Operation> claims = turns(Workload.CLAIM, 100).operations.stream()
                 .filter(operation -> operation.action() instanceof Action.ReplaceIfSame replace && replace.replaced())
