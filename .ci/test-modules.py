@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 """Runs tests of the tiers slow and faults on an earlier build, two modules at a time: .ci/test-modules.py gate|rest MAVEN_COMMAND...
 
-runs.py says which tests those are. Each module gets its own run of the command, with -PTIER and -pl, so it does not wait for the tests
-of the modules that it uses. That run covers both tiers, so that they share servers, unless they keep different modules away.
+The gate has the tests with the tag gate, or with pytest's marker of that name, and the rest has all others. The gate also has the
+modules that scripts test, which have no tags.
+
+Each module gets its own run of the command, with -PTIER and -pl, so it does not wait for the tests of the modules that it uses.
+That run covers both tiers, so that they share servers, unless they keep different modules away.
 A module's output is printed when it has ended. A failure does not stop the other modules.
 
 Two properties of a module's pom.xml, or of the tier's profile in it, keep other modules away:
@@ -14,15 +17,15 @@ import os
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass, replace
 from fnmatch import fnmatch
 from pathlib import Path
 from xml.etree import ElementTree
 
-from runs import PYTHON_MODULE, Test, tests_by_run
-
 TIERS = ("slow", "faults")
+PYTHON_MODULE = "clients/python"
 # More would starve the members that the tests start on two cores.
 AT_A_TIME = 2
 LOGS = Path("target/ci-logs")
@@ -33,12 +36,8 @@ class Module:
     folder: str
     tiers: str
     apart: tuple[str, ...]
-    tests: tuple[Test, ...]
-
-    @property
-    def size(self) -> int:
-        """The bytes of its tests stand in for its duration."""
-        return sum(source.stat().st_size for source in {test.source for test in self.tests})
+    # The bytes of its tests stand in for its duration.
+    size: int
 
     def shuns(self, other: "Module") -> bool:
         return any(fnmatch(other.folder, pattern) for pattern in self.apart)
@@ -54,40 +53,49 @@ def kept_away(folder: str, tier: str) -> tuple[str, ...]:
     return tuple(properties.get("tests.apart", "").split()) if properties.get("tests.forks", "1") == "1" else ("*",)
 
 
-def modules_of(tests: list[Test]) -> list[Module]:
+def folders(parent: Path = Path()) -> Iterator[str]:
+    for child in ElementTree.parse(parent / "pom.xml").iterfind("{*}modules/{*}module"):
+        yield str(parent / (child.text or ""))
+        yield from folders(parent / (child.text or ""))
+
+
+def size_of_tests(folder: str, tier: str, run: str) -> int:
+    """Returns the size of the files that may have tests of this tier and run. JUnit and pytest choose among their tests."""
+    if "${tests.scripts.skip}" in Path(folder, "pom.xml").read_text(encoding="utf-8"):
+        if tier == "slow" and folder == PYTHON_MODULE:
+            return sum(source.stat().st_size for source in Path(folder).glob("tests/test_*.py"))
+        if tier == "slow" and run == "gate":
+            return 1
+    texts = (source.read_text(encoding="utf-8") for source in Path(folder).glob("src/test/java/**/*.java"))
+    # A tag at the start of a line is that of the whole class.
+    return sum(
+        len(text)
+        for text in texts
+        if f'@Tag("{tier}")' in text and ('@Tag("gate")' in text if run == "gate" else '\n@Tag("gate")' not in text)
+    )
+
+
+def modules_of(run: str) -> list[Module]:
     modules: dict[tuple[str, tuple[str, ...]], Module] = {}
     for tier in TIERS:
-        for folder in sorted({test.module for test in tests if test.tier == tier}):
-            own = tuple(test for test in tests if (test.module, test.tier) == (folder, tier))
-            module = Module(folder, tier, kept_away(folder, tier), own)
-            first = modules.get((folder, module.apart))
-            modules[folder, module.apart] = replace(first, tiers=f"{first.tiers},{tier}", tests=first.tests + own) if first else module
+        for folder in folders():
+            if size := size_of_tests(folder, tier, run):
+                module = Module(folder, tier, kept_away(folder, tier), size)
+                first = modules.get((folder, module.apart))
+                modules[folder, module.apart] = replace(first, tiers=f"{first.tiers},{tier}", size=first.size + size) if first else module
     return list(modules.values())
 
 
-def excludes(module: Module, others: list[Test]) -> str:
-    """Returns Surefire's patterns for the other run's tests. A list of our own would override the includes of a module's executions."""
-    shared = {test.source for test in module.tests}
-    patterns = {
-        test.source.as_posix().partition("/src/test/java/")[2] + (f"#{test.method}" if test.source in shared else "")
-        for test in others
-        if test.method
-    }
-    return "".join(f"{pattern}\n" for pattern in sorted(patterns))
-
-
-def run_tests(module: Module, other_run: list[Test], maven: list[str]) -> tuple[bool, float]:
+def run_tests(module: Module, run: str, maven: list[str]) -> tuple[bool, float]:
     """Returns whether the module has passed, and its seconds."""
     begun = time.monotonic()
-    others = [test for test in other_run if test.module == module.folder and test.tier in TIERS]
-    excludes_file = log_of(module).with_suffix(".excludes").resolve()
-    excludes_file.write_text(excludes(module, others))
-    # Where two profiles set a property, the later one in pom.xml wins. That is right for tests.without, but not for tests.only.
-    command = [*maven, f"-P{module.tiers}", f"-Dtests.only={module.tiers}", f"-Dsurefire.excludesFile={excludes_file}"]
+    tags = f"({module.tiers.replace(',', '|')})&{'gate' if run == 'gate' else '!gate'}"
+    # Where two profiles set a property, the later one in pom.xml wins. That is right for tests.without.
+    command = [*maven, f"-P{module.tiers}", f"-Dtests.only={tags}"]
     environment = dict(os.environ)
     if module.folder == PYTHON_MODULE:
-        ignored = "".join(f" --ignore={os.path.relpath(test.source, PYTHON_MODULE)}" for test in others)
-        environment["PYTEST_ADDOPTS"] = environment.get("PYTEST_ADDOPTS", "") + ignored
+        markers = f"not soak and {'gate' if run == 'gate' else 'not gate'}"
+        environment["PYTEST_ADDOPTS"] = f"{environment.get('PYTEST_ADDOPTS', '')} -m '{markers}'"
     with log_of(module).open("wb") as log:
         status = subprocess.call(
             [*command, "-pl", module.folder], env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT
@@ -100,10 +108,8 @@ def log_of(module: Module) -> Path:
 
 
 def main(run: str, maven: list[str]) -> int:
-    tests = tests_by_run()
-    other_run = tests["rest" if run == "gate" else "gate"]
     # The modules that are hardest to pair come first, and then the longest, so that the last two end at about the same time.
-    waiting = sorted(modules_of(tests[run]), key=lambda module: ("*" not in module.apart, not module.apart, -module.size))
+    waiting = sorted(modules_of(run), key=lambda module: ("*" not in module.apart, not module.apart, -module.size))
     running: dict[Future[tuple[bool, float]], Module] = {}
     outcomes: list[str] = []
     failed = False
@@ -115,7 +121,7 @@ def main(run: str, maven: list[str]) -> int:
                 if len(others) < AT_A_TIME and not any(module.shuns(other) or other.shuns(module) for other in others):
                     print(f"-- {module.folder} has begun, with its output in {log_of(module)}.", flush=True)
                     waiting.remove(module)
-                    running[threads.submit(run_tests, module, other_run, maven)] = module
+                    running[threads.submit(run_tests, module, run, maven)] = module
             for ended in wait(running, return_when=FIRST_COMPLETED).done:
                 module = running.pop(ended)
                 passed, seconds = ended.result()
