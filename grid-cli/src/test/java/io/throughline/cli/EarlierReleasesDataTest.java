@@ -243,6 +243,7 @@ class EarlierReleasesDataTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"0.5.0", NEWEST})
+    @Tag("gate")
     void receipts_still_tell_which_attempts_were_accepted(String release) throws IOException, SQLException {
         restore(RELEASES.resolve(release));
         Files.writeString(
