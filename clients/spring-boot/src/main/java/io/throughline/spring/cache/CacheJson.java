@@ -28,10 +28,7 @@ import java.util.stream.BaseStream;
  */
 final class CacheJson {
 
-    /**
-     * Writes like the starter of release 25e2933, except that it leaves no property out. It reads like it, except that sets keep their
-     * order. Its settings must not change: keys and plain rows depend on them.
-     */
+    /** Leaves no property out, and keeps the order of sets. Its settings must not change: stored keys and plain rows depend on them. */
     static final ObjectMapper PLAIN = plain().build();
 
     /** Keeps offsets, zones and the scale of decimals. */

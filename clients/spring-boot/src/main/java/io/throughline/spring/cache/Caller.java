@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
  *
  * @param name how a warning names it
  * @param type the type that its results are read as
- * @param declared the type that it expects. This differs for a Kotlin suspend function, whose rows 0.5.0 reads as {@code Object}
+ * @param declared the type that it expects. This differs for a Kotlin suspend function, whose method returns {@code Object}
  * @param replaces whether its results replace older ones, as with {@code @CachePut}; {@code @Cacheable} writes only after a miss
  */
 record Caller(String name, JavaType type, JavaType declared, boolean replaces) {

@@ -31,19 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If none passes, the last two are tried again with each {@link LeftOutNull} left out. Any version of the class that has
  * {@code @JsonAnySetter} would take the mark of such a null for a property. So the row then has the JSON twice: first without the marks, to
- * be read, and then with them, for {@link JsonFit}. Release 0.5.0 ignores what follows the first.
- *
- * <p>The starter of release 25e2933 knows only the first form, and may use the same rows during an upgrade. It must either get the
- * right result or fail. So the first form is used only if that release reads it correctly, and the others only if it cannot read them.
- * It cannot turn an array into a bean, a map or a date. For the types that accept any array, such as {@code Object} and
- * {@code List<Object>}, the row gets a {@link #GUARD}.
+ * be read, and then with them, for {@link JsonFit}.
  */
 final class JsonRows {
 
     private static final String EXACT = "[\"throughline:exact\",";
     private static final String TYPED = "[\"throughline:typed\",";
 
-    /** An extra element before the JSON. Jackson refuses a number of more than 1,000 digits, whatever type it is reading. */
+    /** Rows that were stored before 0.7.0 may have this element before the JSON. */
     private static final String GUARD = "1" + "0".repeat(1000) + ",";
 
     private final ObjectMapper typed = CacheJson.typed(new ResultClasses());
@@ -82,6 +77,7 @@ final class JsonRows {
     private Optional<String> plain(@Nullable Object result, JavaType type) {
         try {
             String row = CacheJson.PLAIN.writeValueAsString(result);
+            // A plain row must also mean the same to a reader that lacks the settings of EXACT.
             requireSame(result, CacheJson.PLAIN.readValue(row, type));
             requireSame(result, read(row, type));
             return Optional.of(row);
@@ -92,21 +88,13 @@ final class JsonRows {
 
     private String marked(String mark, ObjectWriter writer, @Nullable Object result, JavaType type)
             throws NotCacheableException {
-        String json;
         try {
-            json = onceOrTwice(writer.forType(type), result);
-            requireSame(result, read(mark + json + "]", type));
+            String row = mark + onceOrTwice(writer.forType(type), result) + "]";
+            requireSame(result, read(row, type));
+            return row;
         } catch (IOException | RuntimeException failure) {
             throw new NotCacheableException("Jackson cannot write it and read it back: " + reason(failure));
         }
-        String row = mark + json + "]";
-        if (earlierReleaseAccepts(row, type)) {
-            row = mark + GUARD + json + "]";
-            if (earlierReleaseAccepts(row, type)) {
-                throw new NotCacheableException("an earlier release of the starter would misread its row");
-            }
-        }
-        return row;
     }
 
     private static String onceOrTwice(ObjectWriter writer, @Nullable Object result) throws IOException {
@@ -115,15 +103,6 @@ final class JsonRows {
                 ? LeftOutNull.withoutMarks(writer).writeValueAsString(result)
                 : json;
         return withoutMarks.equals(json) ? json : withoutMarks + "," + json;
-    }
-
-    private static boolean earlierReleaseAccepts(String row, JavaType type) {
-        try {
-            CacheJson.PLAIN.readValue(row, type);
-            return true;
-        } catch (IOException | RuntimeException refused) {
-            return false;
-        }
     }
 
     private static void requireSame(@Nullable Object result, @Nullable Object copy) throws NotCacheableException {

@@ -8,14 +8,9 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.throughline.spring.cache.Samples.Account;
 import io.throughline.spring.cache.Samples.Attachment;
@@ -64,16 +59,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
-/** Which results become rows, and what this release and the one before read from them. */
+/** Which results become rows, and what is read from them. */
 @Tag("whole-jackson")
 class JsonRowsTest {
-
-    /** The mapper of the starter in release 25e2933. */
-    private static final ObjectMapper EARLIER_RELEASE = JsonMapper.builder()
-            .findAndAddModules()
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private static final Item TEA = new Item("tea", new BigDecimal("9.90"));
     private static final BigDecimal LONG_DECIMAL = new BigDecimal("12345678901234567.89");
@@ -115,7 +103,6 @@ class JsonRowsTest {
             JavaType type, @Nullable Object result, String row) throws Exception {
         assertThat(rows.write(result, type)).isEqualTo(row);
         assertSame(rows.read(row, type), result);
-        assertSame(EARLIER_RELEASE.readValue(row, type), result);
     }
 
     /** Each text is what release 25e2933 stored, and then misread. */
@@ -162,7 +149,6 @@ class JsonRowsTest {
         assertThat(rows.read(row, type(Customer.class))).isEqualTo(customer);
         assertThat(rows.read(row.replace("{", "{\"newer\":1,"), type(Customer.class)))
                 .isEqualTo(customer);
-        assertThat(EARLIER_RELEASE.readValue(row, Customer.class)).isEqualTo(customer);
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -189,7 +175,6 @@ class JsonRowsTest {
         String row = rows.write(new Profile(), type(Profile.class));
 
         assertSame(rows.read(row, type(Profile.class)), new Profile());
-        assertSame(asRelease050Reads(row, Profile.class), new Profile());
         for (Event event : List.of(new Event(null, "noon"), new Event(null, LONG_DECIMAL), new Event(null, BERLIN))) {
             assertThat(rows.read(rows.write(event, type(Event.class)), type(Event.class)))
                     .isEqualTo(event);
@@ -217,7 +202,6 @@ class JsonRowsTest {
         String row = rows.write(webhook, type(Webhook.class));
 
         assertSame(rows.read(row, type(Webhook.class)), webhook);
-        assertSame(asRelease050Reads(row, Webhook.class), webhook);
         assertThatThrownBy(() -> rows.read(row, type(SignedWebhook.class))).isInstanceOf(UnfitRowException.class);
     }
 
@@ -231,12 +215,6 @@ class JsonRowsTest {
         String row = rows.write(new OlderWebhook(), type(OlderWebhook.class));
 
         assertSame(rows.read(row, type(Webhook.class)), new Webhook());
-        assertSame(asRelease050Reads(row, Webhook.class), new Webhook());
-    }
-
-    /** That release reads the element after the form's name. */
-    private static <T> T asRelease050Reads(String exactRow, Class<T> type) throws JsonProcessingException {
-        return EARLIER_RELEASE.treeToValue(EARLIER_RELEASE.readTree(exactRow).get(1), type);
     }
 
     @ParameterizedTest
@@ -319,17 +297,15 @@ class JsonRowsTest {
 
     @ParameterizedTest
     @MethodSource("markedResults")
-    void any_other_result_comes_back_the_same_and_the_earlier_release_fails_on_its_row(JavaType type, Object result)
-            throws Exception {
+    void any_other_result_comes_back_the_same(JavaType type, Object result) throws Exception {
         String row = rows.write(result, type);
 
         // Another application reads it, which has never seen the result.
         assertSame(new JsonRows().read(row, type), result);
-        assertThatThrownBy(() -> EARLIER_RELEASE.readValue(row, type)).isInstanceOf(JsonProcessingException.class);
     }
 
     @Test
-    void random_values_come_back_equal_and_the_earlier_release_never_misreads_them() throws Exception {
+    void random_values_come_back_equal() throws Exception {
         Random random = new Random(36);
         JavaType type = type(Object.class);
         for (int round = 0; round < 500; round++) {
@@ -337,11 +313,6 @@ class JsonRowsTest {
             String row = rows.write(result, type);
 
             assertThat(rows.read(row, type)).as(row).isEqualTo(result);
-            try {
-                assertThat(EARLIER_RELEASE.readValue(row, Object.class)).as(row).isEqualTo(result);
-            } catch (JsonProcessingException refused) {
-                assertThat(row).startsWith("[\"throughline:");
-            }
         }
     }
 
@@ -370,7 +341,14 @@ class JsonRowsTest {
         assertThat(rows.write(Map.of("id", 5L), OBJECT_MAP))
                 .isEqualTo("[\"throughline:typed\",[\"map\",{\"id\":[\"java.lang.Long\",5]}]]");
         assertThat(rows.write(LONG_DECIMAL, type(Object.class)))
-                .isEqualTo("[\"throughline:exact\",1" + "0".repeat(1000) + ",12345678901234567.89]");
+                .isEqualTo("[\"throughline:exact\",12345678901234567.89]");
+    }
+
+    @Test
+    void a_stored_row_with_the_guard_of_1001_digits_opens() throws Exception {
+        String row = "[\"throughline:exact\",1" + "0".repeat(1000) + ",12345678901234567.89]";
+
+        assertThat(rows.read(row, type(Object.class))).isEqualTo(LONG_DECIMAL);
     }
 
     @Test
@@ -480,10 +458,10 @@ class JsonRowsTest {
     }
 
     private static JavaType type(Class<?> type) {
-        return EARLIER_RELEASE.constructType(type);
+        return CacheJson.PLAIN.constructType(type);
     }
 
     private static JavaType type(TypeReference<?> type) {
-        return EARLIER_RELEASE.constructType(type);
+        return CacheJson.PLAIN.constructType(type);
     }
 }
