@@ -273,9 +273,9 @@ def test_the_message_is_that_of_the_vectors(vector: dict[str, Any]):
     assert [Evicted(outcome).name for outcome in evictor.outcomes(answer)] == vector["outcomes"]
 
 
-@pytest.mark.parametrize("members_are_new", [True, False])
+@pytest.mark.parametrize("members_take_many", [True, False])
 def test_members_drop_the_copies_of_many_keys(
-    open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, members_are_new: bool
+    open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, members_take_many: bool
 ):
     first_messages, evict_many = {}, Evictor.evict_many
 
@@ -284,7 +284,7 @@ def test_members_drop_the_copies_of_many_keys(
         return evict_many(self, member, keys)
 
     monkeypatch.setattr(Evictor, "evict_many", counted)
-    if not members_are_new:
+    if not members_take_many:
         monkeypatch.setattr(evictor, "_ATTRIBUTE", "unknown")
     resilient, stock = open_resilient(fallback=PATIENT), client.get_map("kv")
     keys = [fresh_key() for _ in range(60)]
@@ -298,4 +298,4 @@ def test_members_drop_the_copies_of_many_keys(
         answer.result(PATIENCE)
 
     assert stock.get_all(keys).result() == {}
-    assert sum(first_messages.values()) == (len(keys) if members_are_new else 0)
+    assert sum(first_messages.values()) == (len(keys) if members_take_many else 0)

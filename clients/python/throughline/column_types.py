@@ -48,7 +48,7 @@ def refuse_other_formats(connection: psycopg.Connection[Any], settings: Settings
             ("value", each.value_format.value, ValueType.of(each).declared_type),
         ):
             found = types.get((each.schema, column))
-            # Earlier releases compared no value types. Only a mistake that involves the format any would go unnoticed.
+            # Among the value types, only a mistake that involves the format any would go unnoticed later.
             if found != expected and (column == "key" or "serialized" in (found, expected)):
                 raise SettingsError(
                     f"{settings.file}: maps.{each.name} has {column}-format {chosen}, but the {column}s of the table"

@@ -21,7 +21,7 @@ from hazelcast.util import thread_id
 
 _MAP_EVICT = 0x011E00
 
-# As in Java's CopyEviction, this frame follows those of an ordinary evict. Members of earlier releases ignore it.
+# As in Java's CopyEviction, this frame follows those of an ordinary evict.
 _MARK = "throughline-copy"
 
 # As in Java's CopyEviction, this thread id asks for all copies of the key's partition.

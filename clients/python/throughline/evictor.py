@@ -67,7 +67,7 @@ class Evictor:
         return bool(self._context.connection_manager.active_connections)
 
     def takes_many(self, member: UUID | None) -> bool:
-        """Members of earlier releases do not, and no member forwards the message to another."""
+        """A stock member does not, nor does one without the speed-up member-evictions. No member forwards the message to another."""
         if member is None or self._context.connection_manager.get_connection(member) is None:
             return False
         known = self._context.cluster_service.get_member(member)

@@ -98,7 +98,7 @@ class Caller:
             if _SESSION_SECONDS not in (member.attributes or {}):
                 raise RefusedError(
                     "MAP_UNDECLARED",
-                    f"The member {member.address} does not store locks and counters. Every member needs Throughline 0.5.0 or later."
+                    f"The member {member.address} does not store locks and counters."
                     f" Add this line below 'maps:' in throughline.yaml, and restart them: {DECLARATION}",
                 )
         return members[0].attributes or {}

@@ -49,7 +49,7 @@ class NearCopies:
 
     @staticmethod
     def of(proxy: Any, overlay: float) -> NearCopies | None:
-        """Returns None unless the client has the label, because earlier releases promised to skip any other Near Cache.
+        """Returns None unless the client has the label, because the resilient map skips any other Near Cache.
 
         Raises SettingsError if the settings are not supported. Grids that share a client also share its copies.
         """

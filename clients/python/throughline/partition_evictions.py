@@ -116,7 +116,7 @@ class PartitionEvictions:
         if error is not None:
             self.report_loss(DENIED)
         elif self._evictor.evicts_only_keys(call.owner):
-            self.report_loss("a member that fell behind cannot evict whole partitions, which needs release 0.5.0")
+            self.report_loss("a member that fell behind cannot evict whole partitions")
 
     def close(self) -> None:
         """Sends what is due, waits for no answer, and warns if any is missing."""

@@ -15,7 +15,7 @@ from throughline.survey import History, Survey
 
 K = TypeVar("K")
 
-# It follows the name in throughline.grid after "shards enable". Earlier releases refuse that name, and show it.
+# It follows the name in throughline.grid after "shards enable". That is how a new connection learns of the routes.
 UPGRADE_NOTICE = " (upgrade this program)"
 
 
