@@ -15,10 +15,11 @@ SESSIONS = """FROM pg_stat_activity JOIN pg_locks USING (pid)
 WHERE datname = current_database() AND locktype = 'advisory' AND (classid, objid) = (1953002095, 1668050548)"""
 
 _PARTITIONS = 271
+_SQL = Path(__file__).parents[3] / "sql"
 
 
 def _script(name: str, schema: str = "throughline") -> str:
-    text = (Path(__file__).parents[3] / "sql" / name).read_text()
+    text = (_SQL / name).read_text()
     return Template(text.replace("$$", "$$$$")).safe_substitute(schema=schema, member_role="throughline", value_type="text")
 
 
@@ -44,7 +45,9 @@ class MovableShards:
     def reset(self) -> None:
         for shard, sql in self.sql.items():
             sql.execute("DROP SCHEMA IF EXISTS throughline, kv CASCADE; CREATE SCHEMA throughline; CREATE SCHEMA kv")
-            sql.execute(_script("shard/V1__grid.sql") + _script("shard/V2__writers.sql") + _script("map/V1__entries.sql", "kv"))
+            for file in sorted((_SQL / "shard").glob("V*.sql"), key=lambda file: int(file.name[1:].split("__")[0])):
+                sql.execute(_script(f"shard/{file.name}"))
+            sql.execute(_script("map/V1__entries.sql", "kv"))
             sql.execute("GRANT USAGE ON SCHEMA throughline, kv TO throughline")
             sql.execute("GRANT ALL ON ALL TABLES IN SCHEMA throughline, kv TO throughline")
             sql.execute("INSERT INTO throughline.grid VALUES (%s, %s, now())", [uuid.UUID(int=0), shard])

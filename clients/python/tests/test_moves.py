@@ -4,7 +4,7 @@ import asyncio
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 
 import pytest
 import throughline
@@ -64,6 +64,25 @@ def test_a_session_that_a_proxy_has_renamed_is_not_taken_for_an_earlier_release(
 
     assert connect().map("kv").put_if_absent(fresh_key(), "value").applied
     assert database.sql[SOURCE].execute(f"SELECT DISTINCT application_name {SESSIONS}").fetchall() == [("proxy",)]
+
+
+def test_a_shard_that_lacks_a_schema_migration_is_refused_until_it_has_it(connect, database):
+    refusal = "shard-1: its schema throughline is missing, or is older than this program. Run grid-member migrate"
+    kv = connect("1100ms", connections={"socket-timeout": "1s"}).map("kv")
+    database.sql[SOURCE].execute("ALTER FUNCTION throughline.check_version RENAME TO hidden")
+    database.end_sessions(SOURCE)
+
+    with pytest.raises(throughline.SettingsError, match=refusal):
+        connect()
+    wait_for_failure(lambda: kv.put_if_absent(fresh_key(), "refused"), refusal)
+
+    database.sql[SOURCE].execute("ALTER FUNCTION throughline.hidden RENAME TO check_version")
+
+    def is_served():
+        with suppress(throughline.ThroughlineError):
+            return kv.put_if_absent(fresh_key(), "stored").applied
+
+    wait_for(is_served)
 
 
 def test_no_call_fails_while_sessions_are_ended_and_partitions_move(connect, database):

@@ -19,7 +19,6 @@ from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, ver
 from throughline.cutoff import HeldFailures, cutoff_of, was_missed
 from throughline.expected_row import respelled
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
-from throughline.interceptor_marks import InterceptorMarks
 from throughline.lane import LaneClosed, LaneFull, Lanes, RowMoved, connections_for_writes
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
@@ -29,6 +28,7 @@ from throughline.read_only import ReadOnlyWatch
 from throughline.reads import Read, WaitingReads, wait_for_company
 from throughline.routes import Placement, read_routes, refuse_if_restored
 from throughline.rows import Column, Key
+from throughline.schema_version import require_current_schema
 from throughline.sending import Sending
 from throughline.server import Server
 from throughline.settings import Durability, MapSettings, Settings
@@ -107,7 +107,6 @@ class DirectShard:
         self._primary = Server(settings, shard, settings.shards[shard], "read-write", settings.socket_timeout)
         self.clock = self._primary.clock = copy(clock) if clock else ShardClock()
         self.read_only = ReadOnlyWatch(self._primary)
-        self._marks = InterceptorMarks()
         self._pool = ConnectionPool(
             connection_class=ShardConnection,
             kwargs={"server": self._primary},
@@ -320,7 +319,7 @@ class DirectShard:
                     partitions = [read.patience.operation.partition for read in reads] if connection.checked and not map.shape else []
                     columns = self._columns(connection, map, [read.key for read in reads], partitions)
                     self.read_only.check(connection)
-                    marked = bool(columns) and self._marks.has(connection, map.name)
+                    marked = bool(columns) and connection.execute(f"SELECT {statements.IS_MARKED}", {"map": map.name}).fetchone() == (True,)
                     for read in reads:
                         column = columns.get(read.key)
                         if marked and column is not None:
@@ -516,7 +515,7 @@ class DirectShard:
         """Asking on each new connection saves the first write these round trips."""
         try:
             self._refuse_if_restored(connection, 0)
-            self._marks.look_for_table(connection)
+            require_current_schema(connection, self.name)
             self._guard = self._guard.for_role_of(connection)
         except psycopg.Error as failure:
             self._primary.failure = failure
@@ -536,7 +535,7 @@ class DirectShard:
         first = copies[0].write
         connection.warned = False
         # A remove has no value that an interceptor could change.
-        condition = "true" if only_seal else "false" if first.value is None else self._marks.condition(connection)
+        condition = "true" if only_seal else "false" if first.value is None else statements.IS_MARKED
         begin = write_statements.begin(copies, self._guard, condition, connection.checked and not first.map.shape, time_limit, lock_limit)
         writes = write_statements.rows(copies, self.max_skew)
         cutoff = cutoff_of(self.now(), self._settings.socket_timeout, sum(len(copy.write.value or "") for copy in copies))

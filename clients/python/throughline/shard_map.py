@@ -11,6 +11,7 @@ from throughline.errors import RefusedError, SettingsError
 from throughline.own_rights import Denial
 from throughline.pooler import SharedSessions, refuse_unless_session
 from throughline.routes import Placement, read_routes
+from throughline.schema_version import OutdatedSchema, require_current_schema
 from throughline.search import Search
 from throughline.server import conninfo
 from throughline.session import set_up
@@ -18,7 +19,7 @@ from throughline.settings import Settings
 
 _PAUSE_SECONDS = 0.5
 
-# This row is no shard. It keeps earlier releases from starting, because their evictions would delete rows.
+# Grids that had plain maps before 0.7.0 have this row, which is no shard.
 _PLAIN_NOTICE = "(this grid has plain maps, so it needs Throughline 0.3.0 or later)"
 
 
@@ -32,6 +33,8 @@ def first_routes(settings: Settings) -> Placement:
                 return _ask(settings, shard)
             except SharedSessions as pooler:
                 raise SettingsError(f"{settings.file}: {shard}: {pooler}") from None
+            except OutdatedSchema as outdated:
+                raise SettingsError(str(outdated)) from None
             except psycopg.Error as failure:
                 if settings.own_login and (denial := Denial.of_login(settings.user, shard, failure)):
                     raise RefusedError("ACCESS_DENIED", f"{denial.what}. {denial.way_out}") from None
@@ -50,6 +53,7 @@ def _ask(settings: Settings, shard: str) -> Placement:
     with connection:
         refuse_unless_session(connection, conninfo(settings, at))
         set_up(connection)
+        require_current_schema(connection, shard)
         refuse_other_formats(connection, settings)
         partitions = {name: owned for name, owned in connection.execute(statements.SHARD_MAP) if name != _PLAIN_NOTICE}
         routes = read_routes(connection)

@@ -61,6 +61,9 @@ WHOSE_SHARD_AND_CLOCK = f"SELECT shard, {_NOW} FROM throughline.grid"
 
 SHARD_MAP = "SELECT shard, partitions FROM throughline.shard_map"
 
+# A condition that holds if the map has interceptors (docs/guides/interceptors.md).
+IS_MARKED = "EXISTS (SELECT FROM throughline.intercepted_map WHERE map = %(map)s)"
+
 # It reads the catalog alone, which needs no rights on the tables and waits for no lock on them.
 COLUMN_TYPES = """
 SELECT nspname, attname, CASE typtype WHEN 'd' THEN typname::text ELSE format_type(atttypid, NULL) END

@@ -15,7 +15,6 @@ import io.throughline.cli.local.LeftInPostgres;
 import io.throughline.cli.local.LocalGrid;
 import io.throughline.cli.local.LocalGridConfig;
 import io.throughline.cli.local.PostgresRequest;
-import io.throughline.cli.local.TableAddition;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.Throughline;
@@ -283,7 +282,7 @@ class SharedDatabaseTest {
         ExistingPostgres.migrateForReadySubscribers(grid);
         awaitSubscriber();
 
-        anUpgradeWaitsWithoutStoppingTheGrid(grid);
+        anUpgradeWaitsForTheSubscriber(grid);
 
         newer.execute("reports", "ALTER SUBSCRIPTION reports REFRESH PUBLICATION");
         newer.execute("published", "UPDATE throughline.grid SET shard = shard");
@@ -296,23 +295,15 @@ class SharedDatabaseTest {
         awaitSubscriber();
     }
 
-    private static void anUpgradeWaitsWithoutStoppingTheGrid(GridDirectory grid) {
+    private static void anUpgradeWaitsForTheSubscriber(GridDirectory grid) {
         for (String database : List.of("published", "reports")) {
             newer.execute(
                     database,
-                    "CREATE TABLE suppliers (id bigint PRIMARY KEY, name text)",
-                    "ALTER TABLE suppliers OWNER TO app",
                     "DROP TABLE throughline.intercepted_map",
-                    "DROP FUNCTION IF EXISTS throughline.write_each",
-                    "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 6");
+                    "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 7");
         }
-        Throughline.open(grid.throughlineYaml()).close();
-        assertThat(newer.one("published", "SELECT to_regproc('throughline.write_each') IS NOT NULL"))
-                .isEqualTo("t");
-        new TableAddition(grid, List.of("suppliers")).apply(administrator("published"), false);
-        assertThat(config(grid).hasMapOn("suppliers")).isTrue();
-        assertThatThrownBy(() -> Throughline.migrate(grid.throughlineYaml(), null))
-                .hasMessageContaining("intercepted_map");
+        assertThatThrownBy(() -> Throughline.open(grid.throughlineYaml()))
+                .hasMessageContainingAll("intercepted_map", "--subscribers-ready");
         giveToSubscriber(findings(grid, "publications").get(0).text());
         ExistingPostgres.migrateForReadySubscribers(grid);
         assertThat(findings(grid, "publications")).isEmpty();

@@ -358,21 +358,6 @@ class SerializedMapsTest {
     }
 
     @Test
-    void a_client_works_on_shards_of_an_earlier_release_and_notices_their_migration() {
-        String rename = "ALTER TABLE throughline.%s RENAME TO %s";
-        SHARDS.forEach(shard -> shared.sql(shard, "serialized").update(rename.formatted("intercepted_map", "hidden")));
-        try (ResilientGrid other = ResilientGrid.open(client, settings, new SimpleMeterRegistry())) {
-            ResilientMap<Object> map = other.map("intercepted");
-            assertThat(map.putIfAbsent("early", 1).applied()).isTrue();
-            assertThat(map.get("early")).isEqualTo(new Reading<>(1, ServedBy.SHARD));
-
-            SHARDS.forEach(
-                    shard -> shared.sql(shard, "serialized").update(rename.formatted("hidden", "intercepted_map")));
-            with(new Negating(), () -> assertThat(map.get("early").value()).isEqualTo(-1));
-        }
-    }
-
-    @Test
     void an_intercepted_replace_decides_again_if_its_condition_holds_just_after_it_has_failed() {
         ResilientMap<Object> map = grid.map("intercepted");
         map.put("seat", "held");

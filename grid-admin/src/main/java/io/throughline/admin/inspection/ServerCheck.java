@@ -394,8 +394,6 @@ public final class ServerCheck {
                         connection,
                         as(config.database().credentials()).host(host))
                 .filter(SubscriberNeeds::subscribed)
-                // A starting member postpones a mere upgrade.
-                .filter(needs -> purpose != Purpose.NEXT_START || !needs.upgradeOnly())
                 .ifPresent(needs -> fault(where, "publications", Publications.advice(needs)));
     }
 

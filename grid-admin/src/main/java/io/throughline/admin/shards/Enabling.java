@@ -2,7 +2,6 @@ package io.throughline.admin.shards;
 
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Deadline;
-import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.OwnedGrid;
@@ -13,7 +12,6 @@ import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Pause;
 import io.throughline.mapstore.schema.SqlReason;
-import io.throughline.mapstore.table.InterceptorMarks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -62,19 +60,13 @@ public final class Enabling {
     public List<String> obstacles(boolean subscribersReady) {
         List<String> obstacles = new ArrayList<>();
         servers.forEach(server -> obstacles.addAll(server.obstacles()));
-        for (String shard : grid.config().shardNames()) {
-            grid.sessions().run(shard, "looking at the schema", owner -> {
-                if (Queries.holds(owner, "SELECT to_regclass(?) IS NULL", InterceptorMarks.TABLE)) {
-                    obstacles.add(
-                            shard
-                                    + " has the tables of an earlier release. Run './grid up', './grid restart' or 'grid-member migrate' first.");
-                }
-                if (!subscribersReady) {
-                    Publications.ofRoutes(shard, owner)
-                            .flatMap(Publications::obstacle)
-                            .ifPresent(obstacles::add);
-                }
-            });
+        if (!subscribersReady) {
+            for (String shard : grid.config().shardNames()) {
+                grid.sessions()
+                        .on(shard, "looking at the publications", owner -> Publications.ofRoutes(shard, owner))
+                        .flatMap(Publications::obstacle)
+                        .ifPresent(obstacles::add);
+            }
         }
         return obstacles;
     }

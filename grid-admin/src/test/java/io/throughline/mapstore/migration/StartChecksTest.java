@@ -10,6 +10,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.internal.Finding;
+import io.throughline.mapstore.shard.SchemaVersion;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,25 @@ class StartChecksTest {
         assertThat(ServerCheck.obstaclesToStart(new GridConfigReader().readWithoutMigration(config.file()))
                         .toString())
                 .contains("has no table \"added\".entries", "has no column expires_at");
+    }
+
+    @Test
+    void a_missing_schema_migration_is_named_and_stops_only_a_start_that_does_not_migrate() {
+        GridConfig config = with("");
+        database.execute("shard-2", """
+                DROP FUNCTION throughline.check_version CASCADE;
+                DELETE FROM throughline.flyway_schema_history WHERE version::int >= 13""");
+        try {
+            assertThat(doctor(config, "tables")).isEqualTo(SchemaVersion.OUTDATED);
+            assertThat(doctor(config, "grid")).isEmpty();
+            assertThat(ServerCheck.obstaclesToStart(config)).isEmpty();
+            assertThat(ServerCheck.obstaclesToStart(new GridConfigReader().readWithoutMigration(config.file())))
+                    .singleElement()
+                    .asString()
+                    .contains("shard-2", SchemaVersion.OUTDATED);
+        } finally {
+            SchemaMigration.migrate(config);
+        }
     }
 
     @Test

@@ -102,7 +102,7 @@ public final class TableAddition {
     public List<String> apply(List<PostgresUrl> administrators, boolean subscribersReady) {
         return onDraft(draft -> {
             GridSetup setup = new GridSetup(directory.config(), draft, administrators);
-            // The start or restart that follows migrates, and it can postpone an upgrade that waits for subscribers.
+            // The start or restart that follows migrates.
             GridSetup.Problems problems = subscribersReady ? setup.apply(true) : setup.applyWithoutTables();
             // A grid that has never started gets its hazelcast.yaml from the start that follows.
             List<String> faults = problems.faults().isEmpty() && Files.exists(directory.hazelcastYaml())

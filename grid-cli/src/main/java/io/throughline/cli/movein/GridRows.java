@@ -55,8 +55,7 @@ final class GridRows implements AutoCloseable {
     }
 
     boolean hasInterceptor(String map) {
-        return onOneShard(
-                Tables.of(config.map(map).orElseThrow()), primary -> new InterceptorMarks().has(primary, map));
+        return onOneShard(Tables.of(config.map(map).orElseThrow()), primary -> InterceptorMarks.has(primary, map));
     }
 
     Map<Key, RowDigest> digests(Table table, List<Key> keys) {

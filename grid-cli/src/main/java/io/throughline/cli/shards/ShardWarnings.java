@@ -24,6 +24,9 @@ public final class ShardWarnings {
             WHERE relname = 'entries' AND nspname <> ALL (?)
               AND relowner = (SELECT relowner FROM pg_class WHERE oid = 'throughline.grid'::regclass)""";
 
+    /** A restored copy may be older than that table. */
+    private static final String SEES_MARKS = "SELECT has_table_privilege(to_regclass(?), 'SELECT') IS TRUE";
+
     private interface Question {
         Optional<String> ask(Connection primary) throws SQLException;
     }
@@ -39,7 +42,9 @@ public final class ShardWarnings {
         String warning = "warning: map '" + map.name() + "' has an interceptor. An export holds the values that it has"
                 + " already changed, and an import passes values through it again. Remove the interceptor while you"
                 + " import an export.";
-        return new InterceptorMarks().has(server, map.name()) ? Optional.of(warning) : Optional.empty();
+        return Queries.holds(server, SEES_MARKS, InterceptorMarks.TABLE) && InterceptorMarks.has(server, map.name())
+                ? Optional.of(warning)
+                : Optional.empty();
     }
 
     /**

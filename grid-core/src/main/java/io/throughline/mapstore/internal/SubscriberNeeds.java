@@ -9,15 +9,9 @@ import java.util.List;
  * @param schemas the schemas that get them
  * @param sql creates them on a subscriber, in one transaction that can be repeated
  * @param subscribed whether the database has a replication slot that may belong to a subscriber
- * @param upgradeOnly whether only the grid's own schema grows, and exists already
  */
 public record SubscriberNeeds(
-        String shard,
-        List<String> publications,
-        List<String> schemas,
-        String sql,
-        boolean subscribed,
-        boolean upgradeOnly) {
+        String shard, List<String> publications, List<String> schemas, String sql, boolean subscribed) {
 
     public SubscriberNeeds {
         publications = List.copyOf(publications);

@@ -1,9 +1,7 @@
 package io.throughline.mapstore.schema;
 
-import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.table.entries.EntriesTable;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,27 +16,7 @@ final class ExpectedTables {
 
     private ExpectedTables() {}
 
-    /** A grid that uses neither the format any nor a user's table still starts on shards that lack the tables for those. */
-    static List<TableCheck> ofGrid(GridConfig config) {
-        List<TableCheck> tables = new ArrayList<>(ofEveryGrid());
-        if (config.hasSerializedMaps()) {
-            tables.add(new TableCheck(
-                    GridTables.SCHEMA,
-                    "compact_schema",
-                    columns("id", "bigint", "type_name", "text", "field_names", "text[]", "field_kinds", "text[]"),
-                    List.of("SELECT", "INSERT", "UPDATE")));
-        }
-        if (!config.shardsOfUserTables().isEmpty()) {
-            tables.add(new TableCheck(
-                    GridTables.SCHEMA,
-                    "row_guard",
-                    columns("table_name", "text", "key", "text", "admitted", "bigint[]"),
-                    READ_AND_WRITE));
-        }
-        return tables;
-    }
-
-    private static List<TableCheck> ofEveryGrid() {
+    static List<TableCheck> ofGrid() {
         return List.of(
                 new TableCheck(
                         GridTables.SCHEMA,
@@ -65,7 +43,26 @@ final class ExpectedTables {
                         GridTables.SCHEMA,
                         "writer_seen",
                         columns("member", "uuid", "seen_at", "timestamp with time zone"),
-                        READ_AND_WRITE));
+                        READ_AND_WRITE),
+                new TableCheck(
+                        GridTables.SCHEMA,
+                        "compact_schema",
+                        columns("id", "bigint", "type_name", "text", "field_names", "text[]", "field_kinds", "text[]"),
+                        List.of("SELECT", "INSERT", "UPDATE")),
+                new TableCheck(
+                        GridTables.SCHEMA,
+                        "row_guard",
+                        columns("table_name", "text", "key", "text", "admitted", "bigint[]"),
+                        READ_AND_WRITE),
+                new TableCheck(GridTables.SCHEMA, "intercepted_map", columns("map", "text"), READ_AND_WRITE),
+                new TableCheck(GridTables.SCHEMA, "backup_claim", columns("member", "uuid"), READ_AND_WRITE),
+                new TableCheck(GridTables.SCHEMA, "receipt", columns("ids", "bigint[]"), READ_AND_WRITE),
+                new TableCheck(GridTables.SCHEMA, "receipt_writer", columns("member", "uuid"), READ_AND_WRITE),
+                new TableCheck(
+                        GridTables.SCHEMA,
+                        "committed_batch",
+                        columns("member", "uuid", "number", "bigint"),
+                        List.of("SELECT", "INSERT", "DELETE")));
     }
 
     static TableCheck of(GridMapConfig map) {

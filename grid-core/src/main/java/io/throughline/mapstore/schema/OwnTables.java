@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.shard.SchemaVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,7 +16,10 @@ import java.util.function.Consumer;
 public record OwnTables(GridConfig config, boolean migrationFollows) {
 
     public List<String> ofGrid(Connection connection) throws SQLException {
-        return check(connection, ExpectedTables.ofGrid(config));
+        if (SchemaVersion.isCurrent(connection)) {
+            return check(connection, ExpectedTables.ofGrid());
+        }
+        return migrationFollows ? List.of() : List.of(SchemaVersion.OUTDATED);
     }
 
     /** @param warnings is told what a member starts with nevertheless */

@@ -6,6 +6,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.shard.RestoreMarks;
+import io.throughline.mapstore.shard.SchemaVersion;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
@@ -52,7 +53,7 @@ public final class SchemaCheck {
 
     private Placement runOnAny() {
         for (ShardConfig shard : config.shards()) {
-            Refusals wrongFormats = new Refusals();
+            Refusals faults = new Refusals();
             Placement placement;
             try (ShardSessions session = connector(config, Duration.ZERO).openToRead(List.of(shard))) {
                 Refusals refusals = new Refusals();
@@ -60,21 +61,25 @@ public final class SchemaCheck {
                         .complete(refusals)
                         .orElseThrow(refusals::exception)
                         .placement();
-                session.on(shard.name(), "looking at the schema", this::formats)
-                        .forEach(reason -> wrongFormats.add(shard.name() + ": " + reason));
+                session.on(shard.name(), "looking at the schema", this::faultsForClient)
+                        .forEach(reason -> faults.add(shard.name() + ": " + reason));
             } catch (StartRefusedException unreachable) {
                 log.warn("{}", unreachable.getMessage());
                 continue;
             }
-            wrongFormats.throwIfAny();
+            faults.throwIfAny();
             return placement;
         }
         return run(config, (shard, connection) -> List.of()).placement();
     }
 
-    /** PostgreSQL accepts an integer for a bigint and the reverse, but the two widths belong to different partitions and shards. */
-    private List<String> formats(Connection connection) throws SQLException {
+    private List<String> faultsForClient(Connection connection) throws SQLException {
+        if (!SchemaVersion.isCurrent(connection)) {
+            return List.of(SchemaVersion.OUTDATED);
+        }
         List<String> reasons = new ArrayList<>();
+        // PostgreSQL accepts an integer for a bigint and the reverse, but the two widths belong to different partitions
+        // and shards.
         for (GridMapConfig map : config.createdTables()) {
             ExpectedTables.of(map).onFormats(connection, config).ifPresent(reasons::add);
         }

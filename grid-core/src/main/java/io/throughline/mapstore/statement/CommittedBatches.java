@@ -28,15 +28,7 @@ public final class CommittedBatches {
     private static final String PURGE_FENCED = """
             DELETE FROM throughline.committed_batch WHERE member NOT IN (SELECT member FROM throughline.writer WHERE NOT fenced)""";
 
-    private static final String IS_THERE =
-            "SELECT count(*) WHERE has_table_privilege(to_regclass('throughline.committed_batch'), 'INSERT')";
-
     private CommittedBatches() {}
-
-    /** Returns false until the shard's schema migration has run. */
-    public static boolean areKept(Connection connection) throws SQLException {
-        return Sql.of(IS_THERE).number(connection) > 0;
-    }
 
     /** Returns the statement that must follow a batch's writes. It checks the cutoff too, which saves a statement. */
     static Sql add(UUID member, BatchTicket ticket) {

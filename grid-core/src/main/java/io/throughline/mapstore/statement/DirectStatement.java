@@ -27,11 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param maxClockSkew how far ahead of the shard's clock a deadline may be
  * @param holdsPartition whether the write first makes sure that the shard serves the row until the commit
  */
-public record DirectStatement(
-        Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks, TimeLimit limit, boolean holdsPartition) {
+public record DirectStatement(Duration maxClockSkew, CommitGuard guard, TimeLimit limit, boolean holdsPartition) {
 
-    public DirectStatement(Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks) {
-        this(maxClockSkew, guard, marks, TimeLimit.NONE, false);
+    public DirectStatement(Duration maxClockSkew, CommitGuard guard) {
+        this(maxClockSkew, guard, TimeLimit.NONE, false);
     }
 
     /**
@@ -48,7 +47,7 @@ public record DirectStatement(
                 cutoff,
                 first.value() == null
                         ? Sql.of("false")
-                        : marks.condition(connection, first.table().map()));
+                        : InterceptorMarks.condition(first.table().map()));
     }
 
     /** Only seals the row, and reads what it has taken. The reply is that of a map which is left to the members. */

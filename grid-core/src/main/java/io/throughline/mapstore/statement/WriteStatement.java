@@ -118,7 +118,7 @@ public final class WriteStatement {
                     Sql.of("SET CONSTRAINTS ALL IMMEDIATE")
                             .then(table.computedRows().readBack(rows));
             };
-            if (rights.writesReceipts() && (kind == Kind.ATTEMPT || kind == Kind.OUTCOMES)) {
+            if (kind == Kind.ATTEMPT || kind == Kind.OUTCOMES) {
                 sql = Receipts.addedTo(sql, rows);
             }
             if (rights.seesLocks()

@@ -334,7 +334,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             last = last.isMoreUrgentThan(write) ? write : last;
             bytes += write.bytes();
         }
-        long number = writer.listsBatches() ? writer.batchNumbers().open(last.deadlineNanos()) : 0;
+        long number = writer.batchNumbers().open(last.deadlineNanos());
         BatchTicket ticket = writer.ticket(number, side.socketTimeout(), bytes);
         // A write that has failed by now must get no cutoff that counts from after its failure.
         if (!batch.stream().allMatch(PendingWrite::wanted)) {
@@ -411,7 +411,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             LostBatch lost = new LostBatch(
                     rows, sent.statement(), sent.stamp(), sent.ticket().number(), failure);
             for (PendingWrite row : wanted(rows)) {
-                if (sent.ticket().isListed() && row.row().attempt() == null) {
+                if (row.row().attempt() == null) {
                     row.lost(lost);
                 } else {
                     row.fail(BatchFailures.answerLost(row, failure));

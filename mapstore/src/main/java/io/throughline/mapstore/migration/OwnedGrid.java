@@ -8,10 +8,12 @@ import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.CheckedGrid;
 import io.throughline.mapstore.schema.GridAgreement;
 import io.throughline.mapstore.schema.GridTables;
+import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.StartConnector;
 import io.throughline.mapstore.schema.StoredShards;
+import io.throughline.mapstore.shard.SchemaVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.InstantSource;
@@ -41,6 +43,13 @@ public final class OwnedGrid {
         this.config = config;
         this.sessions = sessions;
         this.checked = SchemaCheck.agreed(config, sessions);
+        Refusals refusals = new Refusals();
+        sessions.onEach("looking at the schema", SchemaVersion::isCurrent).forEach((shard, isCurrent) -> {
+            if (!isCurrent) {
+                refusals.add(shard + ": " + SchemaVersion.OUTDATED);
+            }
+        });
+        refusals.throwIfAny();
     }
 
     /**

@@ -54,7 +54,6 @@ public final class Publications {
     private final Set<String> publications = new TreeSet<>();
     private final Set<String> schemas = new LinkedHashSet<>();
     private final Set<String> statements = new LinkedHashSet<>();
-    private boolean upgradeOnly = true;
 
     private Publications(Connection connection) {
         this.connection = connection;
@@ -112,8 +111,7 @@ public final class Publications {
                         List.copyOf(publications),
                         List.copyOf(schemas),
                         "BEGIN;\n" + String.join("\n", statements) + "\nCOMMIT;",
-                        Queries.holds(connection, SUBSCRIBED),
-                        upgradeOnly));
+                        Queries.holds(connection, SUBSCRIBED)));
     }
 
     private void compare(String schema, List<String> migrations, Map<String, String> placeholders) throws SQLException {
@@ -136,7 +134,6 @@ public final class Publications {
                     publications.addAll(publishing);
                     schemas.add(schema);
                     statements.add(script.sql());
-                    upgradeOnly &= schema.equals(GridTables.SCHEMA) && existing.contains("writer");
                 }
             }
         }

@@ -5,14 +5,12 @@ import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.SqlFiles;
 import io.throughline.mapstore.schema.SqlReason;
-import io.throughline.mapstore.schema.TableScript;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -55,24 +53,6 @@ final class SchemaHistory {
         migrate(GridTables.SCHEMA, "shard", Map.of());
     }
 
-    /**
-     * Runs only those pending migrations of the grid's schema that touch no table, so that members find their functions. Flyway does not
-     * record them, and runs them again in their turn. Every migration can be repeated.
-     */
-    void migrateGridWithoutTables() {
-        String schema = GridTables.SCHEMA;
-        try (Connection connection = owner.getConnection()) {
-            for (String file : pending(owner, schema, "shard")) {
-                String sql = SqlFiles.script(file, Map.of("schema", schema, "member_role", quoted(memberRole)));
-                if (TableScript.of(sql).grows(Set.of()).isEmpty()) {
-                    run(connection, sql);
-                }
-            }
-        } catch (SQLException e) {
-            throw refused(schema, SqlReason.of(e), e);
-        }
-    }
-
     /** A map's schema. */
     void migrateMap(Table table) {
         migrate(table.config().schema(), "map", placeholders(table));
@@ -90,12 +70,8 @@ final class SchemaHistory {
 
     /** Lists the versioned migrations of a folder in their order, as those that a schema without a history lacks. Changes nothing. */
     static List<String> versioned(DataSource source, String folder) throws SQLException {
-        return pending(source, "pg_catalog", folder);
-    }
-
-    private static List<String> pending(DataSource source, String schema, String folder) throws SQLException {
         try {
-            return Stream.of(flyway(source, schema, folder)
+            return Stream.of(flyway(source, "pg_catalog", folder)
                             .placeholderReplacement(false)
                             .load()
                             .info()

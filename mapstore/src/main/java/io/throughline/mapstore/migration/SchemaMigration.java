@@ -30,12 +30,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -64,8 +62,6 @@ public final class SchemaMigration {
     private enum Subscribers {
         /** It refuses. */
         UNPREPARED,
-        /** It postpones what an upgrade adds to the grid's own tables, and refuses the rest. A member's checks say whether it can do without. */
-        UNPREPARED_AT_START,
         /** It goes on. */
         READY
     }
@@ -74,7 +70,6 @@ public final class SchemaMigration {
     private final ShardConnections connections;
     private final InstantSource clock;
     private final @Nullable Consumer<String> dryRun;
-    private final Set<String> postponedShards = new HashSet<>();
 
     private SchemaMigration(
             GridConfig config, MigrationConfig migration, InstantSource clock, @Nullable Consumer<String> dryRun) {
@@ -91,7 +86,7 @@ public final class SchemaMigration {
     public static void migrate(GridConfig config) {
         MigrationConfig migration =
                 Objects.requireNonNull(config.migration(), "no migration block to take a role from");
-        run(config, migration, null, Subscribers.UNPREPARED_AT_START);
+        run(config, migration, null, Subscribers.UNPREPARED);
     }
 
     /**
@@ -181,7 +176,7 @@ public final class SchemaMigration {
         refuseOtherGrids(sessions);
         refuseUnfitSchemas(sessions);
         if (subscribers != Subscribers.READY) {
-            protectSubscribers(sessions, subscribers == Subscribers.UNPREPARED_AT_START);
+            protectSubscribers(sessions);
         }
         if (dryRun == null) {
             sessions.lost().warnings().forEach(warning -> log.warn("A shard is not migrated: {}", warning));
@@ -211,7 +206,7 @@ public final class SchemaMigration {
         return true;
     }
 
-    private void protectSubscribers(ShardSessions sessions, boolean mayPostpone) {
+    private void protectSubscribers(ShardSessions sessions) {
         Refusals refusals = new Refusals();
         for (ShardConfig shard : config.shards()) {
             SubscriberNeeds needs = sessions.on(
@@ -231,12 +226,6 @@ public final class SchemaMigration {
                         shard.name(),
                         needs.warning(),
                         needs.script());
-            } else if (mayPostpone && needs.upgradeOnly()) {
-                postponedShards.add(shard.name());
-                log.warn(
-                        "{}: the upgrade of the grid's tables is postponed. {}",
-                        shard.name(),
-                        Publications.advice(needs));
             } else {
                 refusals.add(shard.name() + ": nothing was migrated. " + Publications.advice(needs));
             }
@@ -314,11 +303,7 @@ public final class SchemaMigration {
                 connections.credentials().user(),
                 config.database().credentials().user(),
                 dryRun);
-        if (postponedShards.contains(shard.name())) {
-            history.migrateGridWithoutTables();
-        } else {
-            history.migrateGrid();
-        }
+        history.migrateGrid();
         for (GridMapConfig map : config.createdTables()) {
             history.migrateMap(Tables.of(map));
         }

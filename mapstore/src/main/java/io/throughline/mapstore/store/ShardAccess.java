@@ -3,6 +3,7 @@ package io.throughline.mapstore.store;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.shard.SchemaVersion;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.ShardPrimary;
@@ -20,7 +21,7 @@ public record ShardAccess(ShardConfig config, ShardConnections connections, Shar
         ShardPrimary primary = connections.primaryOf(shard);
         ShardPool pool = new ShardPool(
                 shard.name(),
-                primary.evenIfReadOnly(),
+                SchemaVersion.requiredOf(primary.evenIfReadOnly(), shard.name()),
                 limits.poolSize(),
                 limits.poolSize(),
                 limits.connectTimeout(),

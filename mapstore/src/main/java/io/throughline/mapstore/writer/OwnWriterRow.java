@@ -35,7 +35,6 @@ final class OwnWriterRow {
     private volatile BatchRights rights = BatchRights.ALL;
     private volatile MissingPartitions missing = MissingPartitions.NONE;
     private volatile long receiptsPurgedUntil;
-    private volatile boolean listsBatches;
     private volatile long batchesPurgedUntil;
 
     /** The shard's time at the origin of {@link System#nanoTime}, in milliseconds. It is too low by the time that an answer takes. */
@@ -88,22 +87,8 @@ final class OwnWriterRow {
         return first;
     }
 
-    /** The rights are read only once, because a member must write receipts for all its attempts or for none. */
     private void readRights(Connection connection) throws SQLException {
         rights = BatchRights.of(connection);
-        if (!rights.writesReceipts()) {
-            log.warn(
-                    "{} lacks a schema migration, so a resilient put of a busy key can fail when a member pauses."
-                            + " Run 'grid-member migrate', and restart this member.",
-                    shard);
-        }
-        listsBatches = CommittedBatches.areKept(connection);
-        if (!listsBatches) {
-            log.warn(
-                    "{} lacks a schema migration, so a write whose answer is lost, as in a failover, fails as unknown."
-                            + " Run 'grid-member migrate'.",
-                    shard);
-        }
         if (!rights.seesLocks()) {
             log.warn(
                     "This member may not read pg_locks or take advisory locks on {}, so a resilient write that has failed as unknown can undo a later delete."
@@ -128,20 +113,12 @@ final class OwnWriterRow {
 
     /** A failover empties the list of those who write receipts, so this must be repeated. */
     void maintainReceipts(Connection connection) throws SQLException {
-        if (rights.writesReceipts()) {
-            receiptsPurgedUntil = Receipts.maintain(connection, self, receiptsPurgedUntil);
-        }
+        receiptsPurgedUntil = Receipts.maintain(connection, self, receiptsPurgedUntil);
     }
 
-    boolean listsBatches() {
-        return listsBatches;
-    }
-
-    /** Purges this member's entries below a number, or looks whether the shard has got their table by now. */
+    /** Purges this member's entries below a number. */
     void maintainBatches(Connection connection, long forgottenBelow) throws SQLException {
-        if (!listsBatches) {
-            listsBatches = CommittedBatches.areKept(connection);
-        } else if (forgottenBelow > Math.max(1, batchesPurgedUntil)) {
+        if (forgottenBelow > Math.max(1, batchesPurgedUntil)) {
             CommittedBatches.purge(connection, self, batchesPurgedUntil, forgottenBelow);
             batchesPurgedUntil = forgottenBelow;
         }

@@ -38,8 +38,6 @@ public final class SenderWatch implements AutoCloseable {
 
     private static final List<String> FUNCTIONS =
             List.of("throughline.waiting_senders", "throughline.waiting_senders_as_owner");
-    private static final String CALLABLE =
-            "SELECT name FROM unnest(string_to_array(?, ',')) AS name WHERE has_function_privilege(to_regproc(name), 'EXECUTE')";
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(10);
@@ -47,7 +45,6 @@ public final class SenderWatch implements AutoCloseable {
     private final ShardPool pool;
     private final Stalls stalls = new Stalls();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private List<String> callable = List.of();
     private Deadline nextWarning = Deadline.now();
 
     public SenderWatch(ShardPool pool) {
@@ -77,7 +74,6 @@ public final class SenderWatch implements AutoCloseable {
             report(senders);
             return true;
         } catch (SQLException e) {
-            callable = List.of();
             if ("42501".equals(e.getSQLState())) {
                 warn("This member may not look for stalled senders: " + e.getMessage());
             } else {
@@ -90,16 +86,9 @@ public final class SenderWatch implements AutoCloseable {
     }
 
     private List<WaitingSender> listAndEnd(Connection connection) throws SQLException {
-        if (callable.size() < FUNCTIONS.size()) {
-            callable = Queries.column(connection, CALLABLE, String.join(",", FUNCTIONS));
-            if (callable.size() < FUNCTIONS.size()) {
-                warn(
-                        "A schema migration is missing, so a stalled sender can keep its locks. Run 'grid-member migrate'.");
-            }
-        }
         long now = System.nanoTime();
         List<WaitingSender> senders = new ArrayList<>();
-        for (String function : callable) {
+        for (String function : FUNCTIONS) {
             String sql = "SELECT * FROM " + function + "(?::text[], ?::text[])";
             senders.addAll(Queries.prepared(connection, sql, stalls.overdue(now), stalls.abandoned(now))
                     .list(WaitingSender::of));

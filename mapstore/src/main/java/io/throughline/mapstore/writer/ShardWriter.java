@@ -186,11 +186,6 @@ public final class ShardWriter {
         return session().ownRow().rights();
     }
 
-    /** Tells whether a batch can be looked up after a lost answer. It is known once {@link #authorize} has returned. */
-    public boolean listsBatches() {
-        return session().ownRow().listsBatches();
-    }
-
     public BatchNumbers batchNumbers() {
         return batchNumbers;
     }

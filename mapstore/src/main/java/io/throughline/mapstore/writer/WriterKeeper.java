@@ -88,9 +88,7 @@ public final class WriterKeeper {
         writer.refresh(connection);
         if (nextPurge.hasPassed()) {
             WriterSql.purge(connection, RETENTION);
-            if (writer.listsBatches()) {
-                CommittedBatches.purgeThoseOfFencedWriters(connection);
-            }
+            CommittedBatches.purgeThoseOfFencedWriters(connection);
             nextPurge = Deadline.after(BETWEEN_PURGES);
         }
     }

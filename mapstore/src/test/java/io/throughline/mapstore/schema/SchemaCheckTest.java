@@ -10,8 +10,8 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.shard.SchemaVersion;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,16 +42,7 @@ class SchemaCheckTest {
 
     @Test
     void shards_on_which_nothing_was_made_are_refused(GridDatabase database) {
-        List<String> reasons = new ArrayList<>();
-        for (String shard : List.of("shard-1", "shard-2")) {
-            for (String table : List.of("grid", "shard_map", "writer", "writer_seen")) {
-                reasons.add(shard + ": has no table \"throughline\"." + table
-                        + ". Run grid-member migrate, or start one member with a migration block in " + file(database)
-                        + ", which makes it");
-            }
-        }
-
-        refuses(database, database.yaml(), reasons.toArray(String[]::new));
+        refuses(database, database.yaml(), "shard-1: " + SchemaVersion.OUTDATED, "shard-2: " + SchemaVersion.OUTDATED);
     }
 
     @Test

@@ -98,21 +98,6 @@ class LostAnswerTest {
 
     @Test
     @Tag("gate")
-    void a_lost_answer_is_unknown_on_a_shard_that_lacks_the_migration() throws Exception {
-        shard.close();
-        database.execute("shard-1", "DROP TABLE throughline.committed_batch");
-        shard = new ProxiedShard(database, "");
-        CompletableFuture<Runnable> cut = shard.proxy.loseAnswerTo("unlisted");
-        CompletableFuture<Void> put =
-                shard.grid.kv().setAsync(shard.key, "unlisted").toCompletableFuture();
-
-        resultOf(cut).run();
-
-        assertThatThrownBy(() -> resultOf(put)).hasMessageContainingAll("[UNKNOWN", "its answer was lost");
-    }
-
-    @Test
-    @Tag("gate")
     void a_put_that_may_be_on_its_old_shard_is_not_called_refused_by_its_new_one() throws Exception {
         StepwiseMove.enable(
                 database, database.config(database.yaml(database.hosts()) + "maps: {kv: {value-format: text}}"));

@@ -5,6 +5,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
+import io.throughline.mapstore.shard.SchemaVersion;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
@@ -12,7 +13,6 @@ import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.TimeLimit;
-import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.PartitionChecks;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Sql;
@@ -35,7 +35,6 @@ final class DirectShard implements AutoCloseable {
     private final MeterRegistry meters;
     private final VerifiedPrimary primary;
     private final ShardClock clock;
-    private final InterceptorMarks marks = new InterceptorMarks();
     private final ShardPool pool;
     private final StandbyReads standbys;
     private final Map<String, TableReads> reads = new ConcurrentHashMap<>();
@@ -84,12 +83,12 @@ final class DirectShard implements AutoCloseable {
     }
 
     private void lookAt(Connection connection) throws SQLException {
-        marks.isInstalled(connection);
+        SchemaVersion.require(connection, hosts.name());
         guard = CommitGuard.of(config).forRoleOf(connection);
     }
 
     DirectStatement statement(TimeLimit limit, boolean holdsPartition) {
-        return new DirectStatement(config.attempts().maxClockSkew(), guard, marks, limit, holdsPartition);
+        return new DirectStatement(config.attempts().maxClockSkew(), guard, limit, holdsPartition);
     }
 
     String name() {
@@ -190,13 +189,7 @@ final class DirectShard implements AutoCloseable {
         return reads.computeIfAbsent(
                 table.map(),
                 map -> new TableReads(
-                        table,
-                        this,
-                        pool,
-                        standbys,
-                        marks,
-                        rights,
-                        config.read().batchLimit()));
+                        table, this, pool, standbys, rights, config.read().batchLimit()));
     }
 
     /** Closes a shard that has left the grid. */

@@ -7,6 +7,7 @@ import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.Backoff;
+import io.throughline.mapstore.shard.SchemaVersion;
 import io.throughline.mapstore.table.RowAddress;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class RightsWatch implements AutoCloseable {
     /**
      * Returns once every shard was asked and one has answered.
      *
-     * @throws StartRefusedException if a shard refuses the login, or none answers in time
+     * @throws StartRefusedException if a shard refuses the login or lacks a schema migration, or if none answers in time
      */
     void start(Duration patience) {
         Deadline end = Deadline.after(patience);
@@ -84,6 +85,11 @@ final class RightsWatch implements AutoCloseable {
                 if (denial != null) {
                     throw new StartRefusedException(
                             "[REFUSED " + ErrorCode.ACCESS_DENIED + "] " + denial.what() + ". " + denial.wayOut(),
+                            failure);
+                }
+                if (SchemaVersion.REFUSED.equals(failure.getSQLState())) {
+                    throw new StartRefusedException(
+                            "Throughline may not start here:\n  " + shard.name() + ": " + SchemaVersion.OUTDATED,
                             failure);
                 }
                 failures.add(shard.name() + ": "

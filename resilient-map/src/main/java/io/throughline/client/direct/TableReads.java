@@ -45,7 +45,6 @@ final class TableReads {
     private final DirectShard shard;
     private final ShardPool pool;
     private final StandbyReads standbys;
-    private final InterceptorMarks marks;
     private final @Nullable OwnRights rights;
     private final int batchLimit;
     private final Map<PendingRead, Turns> waiting = new LinkedHashMap<>();
@@ -57,14 +56,12 @@ final class TableReads {
             DirectShard shard,
             ShardPool pool,
             StandbyReads standbys,
-            InterceptorMarks marks,
             @Nullable OwnRights rights,
             int batchLimit) {
         this.table = table;
         this.shard = shard;
         this.pool = pool;
         this.standbys = standbys;
-        this.marks = marks;
         this.rights = rights;
         this.batchLimit = batchLimit;
     }
@@ -229,7 +226,7 @@ final class TableReads {
     private boolean read(ShardConnection connection, List<PendingRead> reads, long begun) {
         try {
             Map<Key, Object> columns = columns(connection.jdbc(), reads);
-            boolean marked = !columns.isEmpty() && marks.has(connection.jdbc(), table.map());
+            boolean marked = !columns.isEmpty() && InterceptorMarks.has(connection.jdbc(), table.map());
             for (PendingRead read : reads) {
                 Object column = columns.get(read.key());
                 if (marked && column != null) {

@@ -15,7 +15,6 @@ import io.throughline.mapstore.statement.WriteStatement;
 import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
-import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import java.nio.file.Files;
@@ -135,7 +134,7 @@ class RowAgreementTest {
     @Test
     void direct_writes_and_removes() throws SQLException {
         Map<String, Row> given = given(DIRECT_ROWS);
-        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS, new InterceptorMarks());
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
         Map<String, Row> expected = new HashMap<>();
         Map<Boolean, List<DirectCopy>> batches = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
         int taken = 0;
@@ -184,7 +183,7 @@ class RowAgreementTest {
     @Test
     void an_attempt_is_taken_again_before_its_deadline_when_four_others_were() throws SQLException {
         shard.holds(Map.of());
-        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS, new InterceptorMarks());
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
         RowWrite attempt = new RowWrite(AgreementShard.row("key"), AFTER, new Attempt(now + 50_000, 2));
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
         for (long id = 4; id <= 8; id += 2) {

@@ -38,8 +38,6 @@ final class Claims {
             ON CONFLICT (member) DO UPDATE SET excused = excluded.excused, ends_at = greatest(old.ends_at, excluded.ends_at)
             WHERE old.excused = excluded.excused OR old.ends_at < clock_timestamp()""".formatted(TABLE, SqlTerms.MAY_WRITE);
 
-    private static final String UNDEFINED_TABLE = "42P01";
-
     /**
      * A request to the shards.
      *
@@ -106,10 +104,7 @@ final class Claims {
                 throw failure;
             }
         } catch (SQLException failure) {
-            return Optional.of(
-                    UNDEFINED_TABLE.equals(failure.getSQLState())
-                            ? "it lacks " + TABLE + ". Migrate the schema"
-                            : String.valueOf(failure.getMessage()));
+            return Optional.of(String.valueOf(failure.getMessage()));
         }
     }
 }

@@ -9,7 +9,6 @@ import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.InterceptorMarks;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +18,6 @@ final class ShardMarks implements MemberShard.Task {
 
     private static final Logger log = LoggerFactory.getLogger(ShardMarks.class);
 
-    private final InterceptorMarks marks = new InterceptorMarks();
     private final ShardPool pool;
     private final DurableStatement statement;
     private final ShardErrands errands;
@@ -37,7 +35,7 @@ final class ShardMarks implements MemberShard.Task {
     /** Only a warning depends on the result, so a failure does not stop the member. */
     List<String> read() {
         try (ShardConnection connection = pool.connect()) {
-            return marks.all(connection.jdbc());
+            return InterceptorMarks.all(connection.jdbc());
         } catch (SQLException failure) {
             log.warn("{}: {} cannot be read: {}", name(), InterceptorMarks.TABLE, failure.getMessage());
             return List.of();
@@ -47,9 +45,7 @@ final class ShardMarks implements MemberShard.Task {
     /** Tries until it succeeds or the member ends. */
     CompletableFuture<Void> set(String map, boolean marked) {
         return errands.write(
-                connection -> marks.isInstalled(connection)
-                        ? statement.write(connection, InterceptorMarks.set(map, marked))
-                        : Optional.of("it lacks " + InterceptorMarks.TABLE + ". Migrate the schema"),
+                connection -> statement.write(connection, InterceptorMarks.set(map, marked)),
                 reason -> log.warn(
                         "{} has not recorded that the interceptors of map {} have changed, and is asked again."
                                 + " Resilient clients do not know of the change until then: {}",
