@@ -1,5 +1,6 @@
 package io.throughline.cli.terminal;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -7,17 +8,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.function.Consumer;
 
-/** The lines that are added to a file. One that is shortened or made anew is read from its start. Not thread-safe. */
+/**
+ * The lines that are added to a file. One that is shortened or made anew is read from its start. Not thread-safe.
+ *
+ * <p>Commons IO's {@code Tailer} cannot begin with the last lines, nor return once it has read what is there.
+ */
 public final class FileTail {
 
     private static final int CHUNK_BYTES = 1 << 16;
 
     private final Path file;
+    // A line is decoded only when it is complete, because a chunk or a write can end inside a character.
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private long position;
-    private String rest = "";
 
     private FileTail(Path file, long position) {
         this.file = file;
@@ -60,15 +65,19 @@ public final class FileTail {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             if (channel.size() < position) {
                 position = 0;
-                rest = "";
+                line.reset();
             }
             ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
             while (channel.read(chunk, position) > 0) {
                 position += chunk.position();
-                String text = rest + new String(chunk.array(), 0, chunk.position(), StandardCharsets.UTF_8);
-                List<String> parts = List.of(text.split("\n", -1));
-                parts.subList(0, parts.size() - 1).forEach(lines);
-                rest = parts.get(parts.size() - 1);
+                for (int i = 0; i < chunk.position(); i++) {
+                    if (chunk.get(i) == '\n') {
+                        lines.accept(line.toString(StandardCharsets.UTF_8));
+                        line.reset();
+                    } else {
+                        line.write(chunk.get(i));
+                    }
+                }
                 chunk.clear();
             }
         }

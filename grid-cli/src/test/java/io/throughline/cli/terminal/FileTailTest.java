@@ -35,6 +35,26 @@ class FileTailTest {
     }
 
     @Test
+    void a_character_on_the_boundary_of_two_chunks_stays_whole() throws IOException {
+        // The letter has three bytes, so no chunk whose size is a power of two ends behind one.
+        String line = "€".repeat(30_000);
+        FileTail.fromStart(Files.writeString(folder.resolve("log"), line + "\n"))
+                .read(lines::add);
+        assertThat(lines).containsExactly(line);
+    }
+
+    @Test
+    void a_character_that_is_half_written_stays_whole() throws IOException {
+        Path file = Files.write(folder.resolve("log"), new byte[] {(byte) 0xC3});
+        FileTail tail = FileTail.fromStart(file);
+        tail.read(lines::add);
+
+        Files.write(file, new byte[] {(byte) 0xA9, '\n'}, StandardOpenOption.APPEND);
+        tail.read(lines::add);
+        assertThat(lines).containsExactly("é");
+    }
+
+    @Test
     void one_that_is_made_anew_is_read_from_its_start() throws IOException {
         Path file = Files.writeString(folder.resolve("log"), "old old old\n");
         FileTail tail = FileTail.fromStart(file);
