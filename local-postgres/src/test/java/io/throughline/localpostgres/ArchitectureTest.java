@@ -2,6 +2,7 @@ package io.throughline.localpostgres;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -9,17 +10,19 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.throughline.tls.issuing.WholeFile;
 
-@AnalyzeClasses(packages = "io.throughline", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.throughline.localpostgres", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule no_other_module_is_used = noClasses()
+    static final ArchRule other_modules_only_write_whole_files = noClasses()
             .that()
             .resideInAPackage("io.throughline.localpostgres..")
             .should()
-            .dependOnClassesThat(
-                    resideInAPackage("io.throughline..").and(not(resideInAPackage("io.throughline.localpostgres.."))));
+            .dependOnClassesThat(resideInAPackage("io.throughline..")
+                    .and(not(resideInAPackage("io.throughline.localpostgres..")))
+                    .and(not(nameStartingWith(WholeFile.class.getName()))));
 
     /** The public package is left out. It holds both the entry point, which uses the others, and the exceptions, which they use. */
     @ArchTest

@@ -7,11 +7,11 @@ import io.throughline.localpostgres.LocalShards;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * The folder of one grid and the paths in it.
@@ -195,15 +195,8 @@ public record GridDirectory(Path path) {
     }
 
     private static void deleteTree(Path root) {
-        if (!Files.exists(root)) {
-            return;
-        }
-        try (Stream<Path> tree = Files.walk(root)) {
-            List<Path> deepestFirst = new ArrayList<>(tree.toList());
-            java.util.Collections.reverse(deepestFirst);
-            for (Path file : deepestFirst) {
-                Files.delete(file);
-            }
+        try {
+            PathUtils.delete(root);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, root + " can't be deleted: " + e, e);
         }

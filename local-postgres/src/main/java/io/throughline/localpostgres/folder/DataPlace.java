@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.commons.io.file.PathUtils;
 
 /**
  * Where a folder's data is: in the folder itself, as a rule. Root's PostgreSQL runs as another user, though, who can't get into root's
@@ -98,7 +99,7 @@ public final class DataPlace {
         if (closed.isEmpty()) {
             return folder;
         }
-        if (Files.exists(folder) && !isEmpty(folder)) {
+        if (Files.exists(folder) && !PathUtils.isEmptyDirectory(folder)) {
             Path own = newPlace();
             throw new LocalPostgresException(
                     Code.FOLDER_NOT_REACHABLE,
@@ -141,12 +142,6 @@ public final class DataPlace {
                     progress.step("", place + " has data of a folder that is gone; delete it if nobody needs it");
                 }
             }
-        }
-    }
-
-    private static boolean isEmpty(Path folder) throws IOException {
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
-            return !all.iterator().hasNext();
         }
     }
 }

@@ -7,24 +7,25 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import org.apache.commons.io.file.PathUtils;
 
 /** Whole folders. */
 public final class Tree {
 
     private Tree() {}
 
-    /** Deletes a folder with all that is in it; links are deleted, not followed. */
+    /** Deletes a folder with all that is in it, if it exists. Links are deleted, and not followed. */
     public static void delete(Path folder) {
-        if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-            walk(folder, new Deleting());
+        try {
+            PathUtils.delete(folder);
+        } catch (IOException failure) {
+            throw FolderFailure.of(folder, failure);
         }
     }
 
@@ -34,49 +35,17 @@ public final class Tree {
      * @param left whether a path, relative to the folder, is left out
      */
     public static void copy(Path from, Path to, Account account, Predicate<Path> left) {
-        walk(from, new Copying(from, to, account, left));
-    }
-
-    private static void walk(Path folder, Visiting visitor) {
         try {
-            Files.walkFileTree(folder, visitor);
+            Files.walkFileTree(from, new Copying(from, to, account, left));
         } catch (InterruptedIOException interrupted) {
-            throw new LocalPostgresException(Code.CLOSED, "The copy of " + folder + " was broken off.", interrupted);
+            throw new LocalPostgresException(Code.CLOSED, "The copy of " + from + " was broken off.", interrupted);
         } catch (IOException failure) {
-            throw FolderFailure.of(folder, failure);
+            throw FolderFailure.of(from, failure);
         }
     }
 
-    private abstract static class Visiting extends SimpleFileVisitor<Path> {
-
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-            if (failure instanceof NoSuchFileException) {
-                return FileVisitResult.CONTINUE;
-            }
-            throw failure;
-        }
-    }
-
-    private static final class Deleting extends Visiting {
-
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure) throws IOException {
-            if (failure != null) {
-                throw failure;
-            }
-            Files.deleteIfExists(folder);
-            return FileVisitResult.CONTINUE;
-        }
-    }
-
-    private static final class Copying extends Visiting {
+    /** Commons IO's copy fails on a file that vanishes, and gives folders the default mode, which PostgreSQL refuses. */
+    private static final class Copying extends SimpleFileVisitor<Path> {
 
         private final Path from;
         private final Path to;
@@ -88,6 +57,14 @@ public final class Tree {
             this.to = to;
             this.account = account;
             this.left = left;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+            if (failure instanceof NoSuchFileException) {
+                return FileVisitResult.CONTINUE;
+            }
+            throw failure;
         }
 
         @Override

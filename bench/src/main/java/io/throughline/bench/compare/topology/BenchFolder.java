@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** The folder of one comparison. For one thread. */
 public final class BenchFolder implements AutoCloseable {
@@ -47,10 +46,8 @@ public final class BenchFolder implements AutoCloseable {
             return;
         }
         LocalShards.delete(path.resolve("postgres")); // its data may be elsewhere
-        try (Stream<Path> tree = Files.walk(path)) {
-            for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            PathUtils.delete(path);
         } catch (IOException e) {
             throw new UncheckedIOException(path + " can't be removed", e);
         }
