@@ -1,33 +1,23 @@
 package io.throughline.cli.sizing;
 
+import io.throughline.mapstore.config.reader.DurationText;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A duration as people write it: {@code 250ms}, {@code 5s}, {@code 2m}, {@code 1h}, {@code 7d}. */
+/** A duration on the command line. Unlike in throughline.yaml, its unit may have capitals, follow a space, or be left out for seconds. */
 public record TimeSpan(Duration duration) {
-
-    private static final Pattern TEXT = Pattern.compile("(?<number>\\d{1,9}) ?(?<unit>ms|s|m|h|d)?");
 
     /** @throws IllegalArgumentException if it is none */
     public static TimeSpan parse(String text) {
-        Matcher matcher = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no duration; write 250ms, 5s, 2m, 1h or 7d");
-        }
-        long number = Long.parseLong(matcher.group("number"));
-        String unit = matcher.group("unit");
-        return new TimeSpan(
-                switch (unit == null ? "s" : unit) {
-                    case "ms" -> Duration.ofMillis(number);
-                    case "m" -> Duration.ofMinutes(number);
-                    case "h" -> Duration.ofHours(number);
-                    case "d" -> Duration.ofDays(number);
-                    default -> Duration.ofSeconds(number);
-                });
+        String strict = text.strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("(?<=\\d) (?=[a-z])", "")
+                .replaceFirst("^\\d+$", "$0s");
+        return new TimeSpan(DurationText.parse(strict)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("'" + text + "' is no duration; write 250ms, 5s, 2m, 1h or 7d")));
     }
 
     /** Parses the value of an option. */

@@ -33,6 +33,8 @@ class QuantitiesTest {
         assertThat(TimeSpan.parse("5").duration()).isEqualTo(Duration.ofSeconds(5));
         assertThat(TimeSpan.parse("2m").duration()).isEqualTo(Duration.ofMinutes(2));
         assertThat(TimeSpan.parse("1h").duration()).isEqualTo(Duration.ofHours(1));
+        assertThat(TimeSpan.parse(" 7 D ").duration()).isEqualTo(Duration.ofDays(7));
+        assertThatThrownBy(() -> TimeSpan.parse("1 5s")).hasMessageContaining("'1 5s'");
         assertThatThrownBy(() -> TimeSpan.parse("soon")).hasMessageContaining("'soon'");
     }
 }
