@@ -17,274 +17,147 @@ import org.jspecify.annotations.Nullable;
 enum Turn {
 
     /** Gets, puts, removes, and replaces what was just read. */
-    REGISTER {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            int dice = random.nextInt(100);
-            if (dice < 40) {
-                hands.perform(key, new Action.Get(null));
-            } else if (dice < 70) {
-                hands.perform(key, new Action.Put(fresh.get()));
-            } else if (dice < 78) {
-                hands.perform(key, new Action.Remove());
-            } else {
-                read(hands, key).ifPresent(seen -> replace(hands, key, seen.text(), fresh.get()));
-            }
+    REGISTER((hands, key, random, fresh) -> {
+        int dice = random.nextInt(100);
+        if (dice < 40) {
+            hands.perform(key, new Action.Get(null));
+        } else if (dice < 70) {
+            hands.perform(key, new Action.Put(fresh.get()));
+        } else if (dice < 78) {
+            hands.perform(key, new Action.Remove());
+        } else {
+            read(hands, key).ifPresent(seen -> replace(hands, key, seen.text(), fresh.get()));
         }
-    },
+    }),
 
     /** Gets, puts and removes. Only these removes and the fallbacks bypass the members, so most gets must be current. */
-    UNCONDITIONAL {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            int dice = random.nextInt(100);
-            if (dice < 50) {
-                hands.perform(key, new Action.Get(null));
-            } else if (dice < 94) {
-                hands.perform(key, new Action.Put(fresh.get()));
-            } else {
-                hands.perform(key, new Action.Remove());
-            }
+    UNCONDITIONAL((hands, key, random, fresh) -> {
+        int dice = random.nextInt(100);
+        if (dice < 50) {
+            hands.perform(key, new Action.Get(null));
+        } else if (dice < 94) {
+            hands.perform(key, new Action.Put(fresh.get()));
+        } else {
+            hands.perform(key, new Action.Remove());
         }
-    },
+    }),
 
     /** Appends to a list in the value, by compare-and-set. */
-    LIST {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            read(hands, key)
-                    .ifPresent(seen -> replace(
-                            hands,
-                            key,
-                            seen.text(),
-                            seen.text() == null ? fresh.get() : seen.text() + "," + fresh.get()));
-        }
-    },
+    LIST((hands, key, random, fresh) -> read(hands, key)
+            .ifPresent(seen -> replace(
+                    hands, key, seen.text(), seen.text() == null ? fresh.get() : seen.text() + "," + fresh.get()))),
 
     /** Counts with an entry processor, also in short bursts that share a commit, and looks now and then. */
-    COUNTER {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            int dice = random.nextInt(100);
-            if (dice < 15) {
-                hands.pipeline(Collections.nCopies(
-                        2 + random.nextInt(5), new Request(Call.PIPELINED, Map.of(key, new Action.Increment(0)))));
-            } else {
-                hands.perform(key, dice < 70 ? new Action.Increment(0) : new Action.Get(null));
-            }
+    COUNTER((hands, key, random, fresh) -> {
+        int dice = random.nextInt(100);
+        if (dice < 15) {
+            hands.pipeline(Collections.nCopies(
+                    2 + random.nextInt(5), new Request(Call.PIPELINED, Map.of(key, new Action.Increment(0)))));
+        } else {
+            hands.perform(key, dice < 70 ? new Action.Increment(0) : new Action.Get(null));
         }
-    },
+    }),
 
-    INCREMENT {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, new Action.Increment(0));
-        }
-    },
+    INCREMENT((hands, key, random, fresh) -> hands.perform(key, new Action.Increment(0))),
 
     /** Adds one by compare-and-set, as a client without entry processors does. */
-    COUNT_BY_REPLACE {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            read(hands, key)
-                    .ifPresent(seen -> replace(
-                            hands,
-                            key,
-                            seen.text(),
-                            Long.toString(seen.text() == null ? 1 : Long.parseLong(seen.text()) + 1)));
-        }
-    },
+    COUNT_BY_REPLACE((hands, key, random, fresh) -> read(hands, key)
+            .ifPresent(seen -> replace(
+                    hands,
+                    key,
+                    seen.text(),
+                    Long.toString(seen.text() == null ? 1 : Long.parseLong(seen.text()) + 1)))),
 
     /** Whoever comes first has it for good. */
-    CLAIM {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            if (random.nextInt(100) < 30) {
-                hands.perform(key, new Action.Get(null));
-            } else {
-                replace(hands, key, null, fresh.get());
-            }
+    CLAIM((hands, key, random, fresh) -> {
+        if (random.nextInt(100) < 30) {
+            hands.perform(key, new Action.Get(null));
+        } else {
+            replace(hands, key, null, fresh.get());
         }
-    },
+    }),
 
     /** A value once and for all, then reads. */
-    ONCE {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, new Action.Put(fresh.get()));
-            hands.perform(key, new Action.Get(null));
-        }
-    },
+    ONCE((hands, key, random, fresh) -> {
+        hands.perform(key, new Action.Put(fresh.get()));
+        hands.perform(key, new Action.Get(null));
+    }),
 
     /** A put that the table's constraint refuses, and a get that must not see it. */
-    INVALID {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, new Action.Put(Action.Put.INVALID + fresh.get()));
-            hands.perform(key, new Action.Get(null));
-        }
-    },
+    INVALID((hands, key, random, fresh) -> {
+        hands.perform(key, new Action.Put(Action.Put.INVALID + fresh.get()));
+        hands.perform(key, new Action.Get(null));
+    }),
 
-    READ {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, new Action.Get(null));
-        }
-    },
-    WRITE {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(key, random.nextInt(100) < 80 ? new Action.Put(fresh.get()) : new Action.Remove());
-        }
-    },
-    BULK {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.BULK.draw(group, random, fresh));
-        }
-    },
-    SUM {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.SUM.draw(group, random, fresh));
-        }
-    },
-    LOCKED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.LOCKED.draw(group, random, fresh));
-        }
-    },
-    ROUTED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.ROUTED.draw(group, random, fresh));
-        }
-    },
+    READ((hands, key, random, fresh) -> hands.perform(key, new Action.Get(null))),
+    WRITE((hands, key, random, fresh) ->
+            hands.perform(key, random.nextInt(100) < 80 ? new Action.Put(fresh.get()) : new Action.Remove())),
+    BULK(CallMix.BULK),
+    SUM(CallMix.SUM),
+    LOCKED(CallMix.LOCKED),
+    ROUTED(CallMix.ROUTED),
 
-    XA {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.XA.draw(group, random, fresh));
-        }
-    },
-    REJECTED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.REJECTED.draw(group, random, fresh));
-        }
-    },
-    MASKED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.MASKED.draw(group, random, fresh));
-        }
-    },
-    PLAIN {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.PLAIN.draw(group, random, fresh));
-        }
-    },
-    HOT_REGISTER {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            HotKeys.register(hands, group, random, fresh);
-        }
-    },
-    HOT_COUNTER {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            HotKeys.counter(hands, group, random);
-        }
-    },
-    HOT_READ {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            HotKeys.read(hands, group);
-        }
-    },
+    XA(CallMix.XA),
+    REJECTED(CallMix.REJECTED),
+    MASKED(CallMix.MASKED),
+    PLAIN(CallMix.PLAIN),
+    HOT_REGISTER((hands, group, random, fresh) -> HotKeys.register(hands, group, random, fresh)),
+    HOT_COUNTER((hands, group, random, fresh) -> HotKeys.counter(hands, group, random)),
+    HOT_READ((hands, group, random, fresh) -> HotKeys.read(hands, group)),
     /** The resilient map's calls on several keys of one partition, beside its calls on one of them. */
-    RESILIENT_BULK {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            List<String> keys = KeyGroups.keys(group, 3);
-            int dice = random.nextInt(100);
-            if (dice < 25) {
-                hands.perform(Request.ofEach(Call.GET_ALL, keys, () -> new Action.Get(null)));
-            } else if (dice < 40) {
-                hands.perform(Request.ofEach(Call.PUT_ALL_DIRECT, keys, () -> new Action.Put(fresh.get())));
-            } else if (dice < 60) {
-                hands.perform(Request.ofEach(Call.PUT_ALL, keys, () -> new Action.Put(fresh.get())));
-            } else {
-                REGISTER.take(hands, oneOf(group, random), random, fresh);
-            }
-        }
-    },
-
-    RESILIENT_SUM {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            COUNT_BY_REPLACE.take(hands, oneOf(group, random), random, fresh);
-        }
-    },
-
-    /** Leaves {@code putAll} out, which ignores the locks of the stock clients. */
-    RESILIENT_LOCKED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+    RESILIENT_BULK((hands, group, random, fresh) -> {
+        List<String> keys = KeyGroups.keys(group, 3);
+        int dice = random.nextInt(100);
+        if (dice < 25) {
+            hands.perform(Request.ofEach(Call.GET_ALL, keys, () -> new Action.Get(null)));
+        } else if (dice < 40) {
+            hands.perform(Request.ofEach(Call.PUT_ALL_DIRECT, keys, () -> new Action.Put(fresh.get())));
+        } else if (dice < 60) {
+            hands.perform(Request.ofEach(Call.PUT_ALL, keys, () -> new Action.Put(fresh.get())));
+        } else {
             REGISTER.take(hands, oneOf(group, random), random, fresh);
         }
-    },
+    }),
+
+    RESILIENT_SUM((hands, group, random, fresh) -> COUNT_BY_REPLACE.take(hands, oneOf(group, random), random, fresh)),
+
+    /** Leaves {@code putAll} out, which ignores the locks of the stock clients. */
+    RESILIENT_LOCKED((hands, group, random, fresh) -> REGISTER.take(hands, oneOf(group, random), random, fresh)),
 
     /** Leaves {@code replace} out, which would compare the stored form. */
-    RESILIENT_MASKED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            UNCONDITIONAL.take(hands, oneOf(group, random), random, fresh);
-        }
-    },
-    PUT_DIRECT {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(new Request(Call.PUT_ALL_DIRECT, Map.of(key, new Action.Put(fresh.get()))));
-        }
-    },
+    RESILIENT_MASKED((hands, group, random, fresh) -> UNCONDITIONAL.take(hands, oneOf(group, random), random, fresh)),
+    PUT_DIRECT((hands, key, random, fresh) ->
+            hands.perform(new Request(Call.PUT_ALL_DIRECT, Map.of(key, new Action.Put(fresh.get()))))),
 
     /** Deletes a key of a plain map by {@code evict}. */
-    EVICT {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(new Request(Call.EVICT, Map.of(key, new Action.Remove())));
-        }
-    },
-    DESTROYED {
-        @Override
-        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
-            hands.perform(CallMix.DESTROYED.draw(group, random, fresh));
-        }
-    },
+    EVICT((hands, key, random, fresh) -> hands.perform(new Request(Call.EVICT, Map.of(key, new Action.Remove())))),
+    DESTROYED(CallMix.DESTROYED),
     /** Gets, removes, and writes with or without a time to live. */
-    TIMED {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(TimedKeys.singleCall(key, random, fresh));
-        }
-    },
+    TIMED((hands, key, random, fresh) -> hands.perform(TimedKeys.singleCall(key, random, fresh))),
 
     /** The same, and now and then a read of the whole map. */
-    TIMED_OR_WHOLE_MAP {
-        @Override
-        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
-            hands.perform(
-                    random.nextInt(100) < 5
-                            ? TimedKeys.wholeMapCall(key, random)
-                            : TimedKeys.singleCall(key, random, fresh));
-        }
-    };
+    TIMED_OR_WHOLE_MAP((hands, key, random, fresh) -> hands.perform(
+            random.nextInt(100) < 5 ? TimedKeys.wholeMapCall(key, random) : TimedKeys.singleCall(key, random, fresh)));
+
+    private interface Calls {
+        void make(Hands hands, String key, Random random, Supplier<String> fresh);
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+    private final Calls calls;
+
+    Turn(Calls calls) {
+        this.calls = calls;
+    }
+
+    Turn(CallMix mix) {
+        this((hands, group, random, fresh) -> hands.perform(mix.draw(group, random, fresh)));
+    }
 
     /** @param fresh gives a value that no other write has, so that a read tells which write it saw */
-    abstract void take(Hands hands, String key, Random random, Supplier<String> fresh);
+    void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+        calls.make(hands, key, random, fresh);
+    }
 
     /** Returns what a resilient client does on the same keys. It has no entry processors, locks, transactions or whole-map calls. */
     Turn ofResilientMap() {
