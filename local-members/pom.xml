@@ -10,9 +10,9 @@
   <name>Throughline local members</name>
   <description>Members as processes on this machine, and a network between them that can be split.</description>
 
-  <!-- It does not depend on grid-member, whose tests use it. Whoever starts a member provides the member's class path. -->
+  <!-- It depends neither on mapstore nor on grid-member, whose tests use it. Whoever starts a member provides the member's class path. -->
   <dependencies>
-    <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

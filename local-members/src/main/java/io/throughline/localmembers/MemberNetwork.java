@@ -1,17 +1,15 @@
 package io.throughline.localmembers;
 
-import io.throughline.mapstore.common.Daemons;
+import io.throughline.localmembers.TcpProxy.Connection;
+import io.throughline.localmembers.TcpProxy.Direction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,7 +22,7 @@ public final class MemberNetwork implements AutoCloseable {
     private static final int CALLING_PORTS = 40;
     private static final int GIVE_UP_MILLIS = 2_000;
 
-    private final List<Proxy> proxies = new ArrayList<>();
+    private final List<TcpProxy> proxies = new ArrayList<>();
     private final Set<Flow> flows = ConcurrentHashMap.newKeySet();
     private final int firstCallingPort;
     private List<Set<Integer>> sides = List.of();
@@ -42,8 +40,9 @@ public final class MemberNetwork implements AutoCloseable {
         int first = 20_000 + (int) (ProcessHandle.current().pid() % 80) * 150;
         MemberNetwork network = new MemberNetwork(first);
         try {
-            for (int number = 1; number <= memberPorts.size(); number++) {
-                network.proxies.add(network.new Proxy(number, memberPorts.get(number - 1)));
+            for (int port : memberPorts) {
+                int number = network.proxies.size() + 1;
+                network.proxies.add(new TcpProxy(connection -> network.serve(connection, number, port)));
             }
             return network;
         } catch (IOException e) {
@@ -54,7 +53,7 @@ public final class MemberNetwork implements AutoCloseable {
 
     /** Where each member is reached. */
     public List<String> addresses() {
-        return proxies.stream().map(Proxy::address).toList();
+        return proxies.stream().map(TcpProxy::address).toList();
     }
 
     /** The network section of this member's hazelcast.yaml begins with this. */
@@ -137,10 +136,37 @@ public final class MemberNetwork implements AutoCloseable {
         return offset >= 0 && offset < proxies.size() * CALLING_PORTS ? offset / CALLING_PORTS + 1 : 0;
     }
 
+    private void serve(Connection connection, int member, int port) throws IOException, InterruptedException {
+        int caller = callerAt(connection.client.getPort());
+        if (caller != 0 && !connected(caller, member)) {
+            Thread.sleep(GIVE_UP_MILLIS);
+            return;
+        }
+        connection.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        connection.bothWays(direction -> {
+            Flow flow = direction == Direction.TO_SERVER ? new Flow(caller, member) : new Flow(member, caller);
+            flows.add(flow);
+            boolean ended = connection.read(direction, bytes -> {
+                if (caller != 0) {
+                    awaitConnected(caller, member);
+                    TimeUnit.NANOSECONDS.sleep(bookWire(bytes.length));
+                }
+                if (!flow.dropped) {
+                    connection.write(direction, bytes);
+                }
+            });
+            if (ended && caller != 0) {
+                awaitConnected(caller, member); // A split holds back the end of a connection too.
+            }
+            flows.remove(flow);
+            connection.cut();
+        });
+    }
+
     @Override
     public void close() {
         heal();
-        proxies.forEach(Proxy::close);
+        proxies.forEach(TcpProxy::close);
     }
 
     /** One direction of a connection. */
@@ -154,106 +180,5 @@ public final class MemberNetwork implements AutoCloseable {
             this.sender = sender;
             this.receiver = receiver;
         }
-    }
-
-    private final class Proxy {
-
-        private final int number;
-        private final int memberPort;
-        private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        private final List<Socket> open = new CopyOnWriteArrayList<>();
-
-        Proxy(int number, int memberPort) throws IOException {
-            this.number = number;
-            this.memberPort = memberPort;
-            start(this::accept);
-        }
-
-        String address() {
-            return "127.0.0.1:" + listener.getLocalPort();
-        }
-
-        private void accept() {
-            while (!listener.isClosed()) {
-                try {
-                    Socket caller = listener.accept();
-                    start(() -> link(caller));
-                } catch (IOException e) {
-                    // Closed.
-                }
-            }
-        }
-
-        private void link(Socket caller) {
-            int from = callerAt(caller.getPort());
-            Socket member = new Socket();
-            open.addAll(List.of(caller, member));
-            try {
-                if (from != 0 && !connected(from, number)) {
-                    Thread.sleep(GIVE_UP_MILLIS);
-                    throw new IOException("nobody answers");
-                }
-                caller.setTcpNoDelay(true);
-                member.setTcpNoDelay(true);
-                member.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), memberPort));
-                start(() -> carry(member, caller, from, new Flow(number, from)));
-                carry(caller, member, from, new Flow(from, number));
-            } catch (IOException e) {
-                end(caller, member);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }
-
-        private void carry(Socket source, Socket sink, int from, Flow flow) {
-            flows.add(flow);
-            byte[] buffer = new byte[65_536];
-            try {
-                for (int read = source.getInputStream().read(buffer);
-                        read >= 0;
-                        read = source.getInputStream().read(buffer)) {
-                    if (from != 0) {
-                        awaitConnected(from, number);
-                        TimeUnit.NANOSECONDS.sleep(bookWire(read));
-                    }
-                    if (!flow.dropped) {
-                        sink.getOutputStream().write(buffer, 0, read);
-                    }
-                }
-                if (from != 0) {
-                    awaitConnected(from, number); // the end of a connection is news as well
-                }
-            } catch (IOException e) {
-                // One side has gone, and so has the connection.
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            flows.remove(flow);
-            end(source, sink);
-        }
-
-        private void end(Socket... sockets) {
-            for (Socket socket : sockets) {
-                open.remove(socket);
-                try {
-                    socket.close();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-        }
-
-        void close() {
-            try {
-                listener.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            end(open.toArray(new Socket[0]));
-        }
-    }
-
-    private static void start(Runnable run) {
-        Daemons.start("member-network", run);
     }
 }

@@ -1,6 +1,6 @@
 package io.throughline.localmembers;
 
-import io.throughline.mapstore.json.Json;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,13 +15,15 @@ import java.util.Optional;
  */
 public record MemberState(String name, long pid, String member, String health) {
 
+    static final ObjectMapper JSON = new ObjectMapper();
+
     /** Empty while no member has written it. */
     public static Optional<MemberState> read(Path file) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(Json.MAPPER.readValue(file.toFile(), MemberState.class));
+            return Optional.of(JSON.readValue(file.toFile(), MemberState.class));
         } catch (IOException e) {
             throw new UncheckedIOException("can't read the state file " + file, e);
         }

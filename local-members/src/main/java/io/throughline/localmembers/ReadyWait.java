@@ -2,7 +2,6 @@ package io.throughline.localmembers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.mapstore.common.Deadline;
-import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -84,7 +83,7 @@ final class ReadyWait {
             connection.setReadTimeout(ANSWER_MILLIS);
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             try (InputStream body = ready ? connection.getInputStream() : connection.getErrorStream()) {
-                JsonNode answer = Json.MAPPER.readTree(body);
+                JsonNode answer = MemberState.JSON.readTree(body);
                 return ready ? "" : answer.path("reason").asText("a secure member tells why only after a login");
             }
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.localmembers.TcpProxy.Direction;
 import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Queries;
@@ -14,7 +15,6 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.FaultProxy;
-import io.throughline.mapstore.fixture.FaultProxy.Direction;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
