@@ -43,7 +43,7 @@ public class KeySpellings {
                     .toArray());
         }
         CompositeKeys keys = new CompositeKeys(kinds.stream()
-                .map(kind -> new KeyPart(new Column("part", "part", kind, false, true, false, false, type(kind)), 0))
+                .map(kind -> new KeyPart(new Column("part", "part", kind, false, true, false, false, type(kind)), 0, false))
                 .toList());
         try {
             keys.check(decoded(fields[2]));

@@ -120,8 +120,7 @@ class CommandLineTest {
     }
 
     @Test
-    void a_restart_is_refused_if_the_holder_of_the_folder_takes_no_requests_as_in_earlier_releases()
-            throws IOException {
+    void a_restart_is_refused_if_the_holder_of_the_folder_takes_no_requests() throws IOException {
         String state = "{\"format\":1,\"phase\":\"%s\",\"upPid\":"
                 + ProcessHandle.current().pid() + "}";
         gridJson(state.formatted("running"));
@@ -131,7 +130,7 @@ class CommandLineTest {
         FolderLock up = FolderLock.take(GridDirectory.at(Path.of(dir())));
         try (up) {
             assertThat(grid("restart", "--dir", dir()).expect(ExitCode.FAILED).err())
-                    .contains("earlier release", "./grid down");
+                    .contains("another command", "./grid down");
             gridJson(state.formatted("starting"));
             assertThat(grid("restart", "--dir", dir()).expect(ExitCode.BUSY).err())
                     .contains("is starting");

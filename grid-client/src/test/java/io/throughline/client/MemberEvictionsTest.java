@@ -324,7 +324,6 @@ class MemberEvictionsTest {
             keys.forEach(this::assertNoCopyOf);
             locked.forEach(grid.kv()::unlock);
             assertThat(keys).allMatch(key -> "row".equals(grid.kv().get(key)));
-            assertThat(Evictor.of(sender).evictsOnlyKeys(idOf(owner))).isFalse();
         }
     }
 

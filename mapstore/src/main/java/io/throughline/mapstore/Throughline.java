@@ -201,7 +201,7 @@ public final class Throughline implements AutoCloseable {
             Transport transport = transportFor(hazelcast);
             HazelcastInstance member =
                     joinRefusal.explain(() -> PatchedNode.start(hazelcast, config.switchedOff(), transport));
-            OtherGrids.leaveIfFound(member, attached(), config.file());
+            OtherGrids.leaveSharedShards(member, attached(), config.file());
             return member;
         } catch (LinkageError e) {
             close();
@@ -305,7 +305,7 @@ public final class Throughline implements AutoCloseable {
      */
     void merged(HazelcastInstance hazelcast) {
         MemberStores attached = stores;
-        if (attached == null || attached.mergeEnds()) {
+        if (attached == null || (attached.mergeEnds() && attached.strangers().isEmpty())) {
             log.info("merged into another cluster, and goes on: nothing had been asked of this member");
         } else {
             endAfterMerge(hazelcast);
@@ -320,8 +320,9 @@ public final class Throughline implements AutoCloseable {
         termination.merged(hazelcast);
     }
 
-    /** Called after the join, when the member knows the cluster's time. */
-    void warnOfClock() {
+    /** Called after the join, when the member knows the other members and the cluster's time. */
+    void joined(HazelcastInstance hazelcast) {
+        OtherGrids.leaveStrangers(hazelcast, attached());
         String remark = clockRemark();
         if (!remark.isEmpty()) {
             log.warn("{}", remark);
@@ -379,11 +380,11 @@ public final class Throughline implements AutoCloseable {
 
     /**
      * Returns the addresses of cluster members that may own partitions but write to no shard of this grid. Entries on those members are
-     * in memory only. This method may query a shard, so do not call it on a thread that must answer quickly.
+     * in memory only. This call does not block.
      */
     public List<String> strangers() {
         MemberStores attached = stores;
-        return attached == null ? List.of() : attached.strangers();
+        return attached == null ? List.of() : List.copyOf(attached.strangers().keySet());
     }
 
     /**

@@ -42,7 +42,7 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
             case MERGING -> Throughline.of(instance).ifPresent(Throughline::mergeBegins);
             case MERGED -> Throughline.of(instance).ifPresent(grid -> grid.merged(instance));
             case MERGE_FAILED -> Throughline.of(instance).ifPresent(grid -> grid.endAfterMerge(instance));
-            case STARTED -> Throughline.of(instance).ifPresent(Throughline::warnOfClock);
+            case STARTED -> Throughline.of(instance).ifPresent(grid -> grid.joined(instance));
             case SHUTTING_DOWN, CLIENT_CONNECTED, CLIENT_DISCONNECTED, CLIENT_CHANGED_CLUSTER -> {}
         }
     }

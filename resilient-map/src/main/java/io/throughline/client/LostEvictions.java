@@ -11,7 +11,6 @@ interface LostEvictions {
 
     String CLOSED = "this client was closed before they answered";
     String DENIED = "they deny this user the eviction";
-    String EARLIER_MEMBER = "a member that fell behind cannot evict whole partitions, which needs release 0.5.0";
     String NO_MEMBER = "the Hazelcast instance is not connected";
 
     void report(String map, String reason);

@@ -105,8 +105,6 @@ final class PartitionEvictions {
                 || doubt.changedSinceCall
                 || !call.owner().equals(evictor.ownerOf(place.partition()))) {
             return;
-        } else if (evictor.evictsOnlyKeys(call.owner())) {
-            lost.report(place.map(), LostEvictions.EARLIER_MEMBER);
         }
         doubts.remove(place);
         overlay.partitionEvictionEnds(place.map(), place.partition());

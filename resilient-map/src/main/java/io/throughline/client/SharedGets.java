@@ -75,10 +75,10 @@ final class SharedGets<V> {
         }
         Place place = new Place(owner, read.shard());
         Line line = lines.get(place);
-        if (line != null || !messages.canAskMemory(owner)) {
+        if (line != null || !messages.canAsk(owner)) {
             return line;
         }
-        lines.keySet().removeIf(known -> !messages.canAskMemory(known.member())); // A restarted member has a new id.
+        lines.keySet().removeIf(known -> !messages.canAsk(known.member())); // A restarted member has a new id.
         return lines.computeIfAbsent(place, first -> new Line(messages, place));
     }
 

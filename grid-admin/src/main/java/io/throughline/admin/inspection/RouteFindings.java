@@ -22,7 +22,7 @@ final class RouteFindings {
                 .forEach(shard -> edits.add("add " + shard.name() + " with the hosts " + shard.hosts()));
         file.shardNames().stream().filter(newest.removed()::contains).forEach(shard -> edits.add("remove " + shard));
         if (!file.resharding()) {
-            edits.add("add 'resharding: true', so that earlier releases refuse the file");
+            edits.add("add 'resharding: true'");
         }
         return edits.isEmpty()
                 ? List.of()

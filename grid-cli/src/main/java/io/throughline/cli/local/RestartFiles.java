@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * The {@code up} does the work, because it has the members'
  * jars and environment, and because a command that is killed must not leave a member stopped.
  *
- * <p>The files are below {@code members}, because earlier releases refuse a grid's folder that has an unknown entry.
+ * <p>The files are below {@code members}, because a grid's folder may have no other entries than the usual ones.
  */
 record RestartFiles(GridDirectory directory) {
 

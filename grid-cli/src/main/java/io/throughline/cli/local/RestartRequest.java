@@ -43,7 +43,7 @@ public final class RestartRequest implements AutoCloseable {
                 throw new CommandFailed(
                         ExitCode.FAILED,
                         "The grid in " + directory
-                                + " is run by an earlier release, or by another command than './grid up' (pid " + upPid
+                                + " is run by another command than './grid up' (pid " + upPid
                                 + "), which cannot restart its members or change its servers. Nothing was changed. Run './grid down' and './grid up' once.");
             }
             Optional<LockFile> lock = LockFile.take(files.lock());

@@ -59,7 +59,7 @@ public interface Members extends AutoCloseable {
             } catch (MemberPages.Denied e) {
                 reason = "the members refuse the login";
             } catch (IOException e) {
-                reason = "the members do not answer, or run an earlier release";
+                reason = "the members do not answer";
             }
         }
         return Inventory.unknown(reason);

@@ -73,7 +73,6 @@ class GridFilesTest {
         Files.writeString(
                 settings, ShardsText.withShard(ShardsText.withResharding(Files.readString(settings)), elsewhere));
         start(5801);
-        // The command up of 0.2.0 would drop the key if it stood between the marks.
         assertThat(Files.readString(settings)).containsSubsequence("From here on it is yours", "resharding: true");
         assertThat(read().shards())
                 .containsExactly(new ShardConfig("shard-1", List.of(new HostAndPort("127.0.0.1", 5801))), elsewhere);

@@ -30,17 +30,6 @@ public record ConnectionsConfig(
 
     public static final int MAX_CONNECT_SECONDS = 60;
 
-    /** Uses channel binding where the server offers it. */
-    public ConnectionsConfig(
-            int poolSize,
-            Duration connectTimeout,
-            Duration socketTimeout,
-            Duration startTimeout,
-            Tls tls,
-            @Nullable Path rootCertificate) {
-        this(poolSize, connectTimeout, socketTimeout, startTimeout, tls, rootCertificate, ChannelBinding.PREFER);
-    }
-
     public ConnectionsConfig withSocketTimeout(Duration other) {
         return new ConnectionsConfig(
                 poolSize, connectTimeout, other, startTimeout, tls, rootCertificate, channelBinding);

@@ -68,56 +68,6 @@ public record GridConfig(
         allowedPackages = List.copyOf(allowedPackages);
     }
 
-    /** The constructor of release 0.3.0, which lets Management Center write. */
-    public GridConfig(
-            Path file,
-            String grid,
-            int partitions,
-            int members,
-            boolean strictLease,
-            DatabaseConfig database,
-            @Nullable MigrationConfig migration,
-            List<ShardConfig> shards,
-            ConnectionsConfig connections,
-            WriteConfig write,
-            ReadConfig read,
-            AttemptsConfig attempts,
-            FallbackConfig fallback,
-            List<GridMapConfig> maps,
-            @Nullable UndeclaredMaps undeclaredMaps,
-            ConsoleConfig console,
-            Durability durability,
-            Set<Patch> switchedOff,
-            List<String> allowedPackages,
-            MapPatterns patterns,
-            @Nullable SecurityConfig security,
-            boolean resharding) {
-        this(
-                file,
-                grid,
-                partitions,
-                members,
-                strictLease,
-                database,
-                migration,
-                shards,
-                connections,
-                write,
-                read,
-                attempts,
-                fallback,
-                maps,
-                undeclaredMaps,
-                console,
-                durability,
-                switchedOff,
-                allowedPackages,
-                patterns,
-                security,
-                resharding,
-                true);
-    }
-
     /** How many members must hear each other. */
     public int majority() {
         return members / 2 + 1;

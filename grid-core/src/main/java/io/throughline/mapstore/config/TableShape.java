@@ -114,40 +114,11 @@ public record TableShape(
      * @param limit the most characters of a text, or 0 if it has no limit; for a timestamp, its digits after the second
      * @param generated whether PostgreSQL computes the column from the row's other columns
      */
-    public record KeyPart(Column column, int limit, boolean generated) {
-
-        public KeyPart(Column column, int limit) {
-            this(column, limit, false);
-        }
-    }
+    public record KeyPart(Column column, int limit, boolean generated) {}
 
     public TableShape {
         columns = List.copyOf(columns);
         keyParts = List.copyOf(keyParts);
-    }
-
-    public TableShape(
-            String name,
-            boolean view,
-            Column key,
-            int longestKey,
-            boolean keyFromSequence,
-            List<Column> columns,
-            boolean ownGuardsOnly) {
-        this(
-                name,
-                view,
-                key,
-                longestKey,
-                keyFromSequence,
-                columns,
-                ownGuardsOnly,
-                List.of(new KeyPart(key, longestKey)));
-    }
-
-    public TableShape(
-            String name, boolean view, Column key, int longestKey, boolean keyFromSequence, List<Column> columns) {
-        this(name, view, key, longestKey, keyFromSequence, columns, false);
     }
 
     public boolean hasCompositeKey() {

@@ -37,19 +37,6 @@ public record UserTableConfig(
         columns = Map.copyOf(columns);
     }
 
-    public UserTableConfig(
-            String table,
-            @Nullable String keyColumn,
-            String shard,
-            boolean shardStated,
-            boolean readOnly,
-            boolean allowInserts,
-            @Nullable String recordType,
-            Map<String, ColumnRule> columns,
-            @Nullable TableShape shape) {
-        this(table, keyColumn, shard, shardStated, readOnly, allowInserts, recordType, columns, shape, false);
-    }
-
     /** Returns nothing for the primary key. */
     public List<String> keyColumns() {
         return keyColumn == null ? List.of() : List.of(keyColumn.split(",", -1));

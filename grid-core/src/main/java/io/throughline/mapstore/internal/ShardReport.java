@@ -23,44 +23,6 @@ public record ShardReport(
         WalArchive archive,
         BaseBackup backup) {
 
-    /** The constructor of 0.4.0. */
-    public ShardReport(
-            String shard,
-            String primary,
-            boolean replicationVisible,
-            List<Standby> standbys,
-            List<OtherReceiver> otherReceivers,
-            List<Writer> writers,
-            WalArchive archive) {
-        this(
-                shard,
-                primary,
-                replicationVisible,
-                standbys,
-                otherReceivers,
-                writers,
-                archive,
-                BaseBackup.unknown("it was not asked"));
-    }
-
-    /** The constructor of 0.3.0. */
-    public ShardReport(
-            String shard,
-            String primary,
-            boolean replicationVisible,
-            List<Standby> standbys,
-            List<OtherReceiver> otherReceivers,
-            List<Writer> writers) {
-        this(
-                shard,
-                primary,
-                replicationVisible,
-                standbys,
-                otherReceivers,
-                writers,
-                WalArchive.unknown("it was not asked"));
-    }
-
     public ShardReport {
         standbys = List.copyOf(standbys);
         otherReceivers = List.copyOf(otherReceivers);

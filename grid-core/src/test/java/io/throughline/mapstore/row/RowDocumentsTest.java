@@ -36,7 +36,9 @@ class RowDocumentsTest {
                             column("instant", Kind.TIMESTAMPTZ, false),
                             column("bytes", Kind.BYTEA, false),
                             column("a", Kind.JSON, false),
-                            column("b", Kind.JSON, false))),
+                            column("b", Kind.JSON, false)),
+                    false,
+                    List.of(new TableShape.KeyPart(ID, 0, false))),
             KEYS);
 
     private static Column column(String name, Kind kind, boolean array) {

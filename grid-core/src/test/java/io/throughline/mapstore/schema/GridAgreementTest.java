@@ -3,6 +3,7 @@ package io.throughline.mapstore.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.AttemptsConfig;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.ConsoleConfig;
 import io.throughline.mapstore.config.Credentials;
@@ -247,7 +248,7 @@ class GridAgreementTest {
                 new DatabaseConfig("throughline", new Credentials("throughline", new Secret("rows"))),
                 null,
                 shardConfigs,
-                new ConnectionsConfig(4, second, second, second, Tls.PREFER, null),
+                new ConnectionsConfig(4, second, second, second, Tls.PREFER, null, ChannelBinding.PREFER),
                 new WriteConfig(second, 1, 1, OnDegraded.REFUSE),
                 new ReadConfig(second, 1, 1, 1),
                 new AttemptsConfig(second, second),
@@ -260,6 +261,7 @@ class GridAgreementTest {
                 List.of(),
                 MapPatterns.NONE,
                 null,
-                resharding);
+                resharding,
+                true);
     }
 }

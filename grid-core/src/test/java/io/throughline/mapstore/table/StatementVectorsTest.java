@@ -126,7 +126,9 @@ class StatementVectorsTest {
                 new Column("100% \"sure\"?", "share", TableShape.Kind.NUMERIC, false, false, true, true, key.type()),
                 new Column("tags", "tags", TableShape.Kind.OTHER, true, false, true),
                 new Column("total", "total", TableShape.Kind.OTHER, false, false, false));
-        TableShape shape = new TableShape("\"s\".\"it's {5%} \\\"", false, key, 0, keyFromSequence, columns);
+        TableShape shape = new TableShape(
+                "\"s\".\"it's {5%} \\\"",
+                false, key, 0, keyFromSequence, columns, false, List.of(new TableShape.KeyPart(key, 0, false)));
         return onUserTable(shape, keyKind.keyFormat().orElseThrow());
     }
 
@@ -142,7 +144,7 @@ class StatementVectorsTest {
         for (String kind :
                 List.of("SMALLINT", "INTEGER", "BIGINT", "TEXT", "UUID", "DATE", "TIMESTAMP", "TIMESTAMPTZ")) {
             String name = "{" + parts.size() + "}%";
-            parts.add(new KeyPart(new Column(name, name, TableShape.Kind.valueOf(kind), false, true, false), 0));
+            parts.add(new KeyPart(new Column(name, name, TableShape.Kind.valueOf(kind), false, true, false), 0, false));
         }
         List<Column> columns = List.of(new Column("total", "total", TableShape.Kind.INTEGER, false, false, true));
         return onUserTable(
@@ -152,7 +154,11 @@ class StatementVectorsTest {
 
     private static GridMapConfig withSpeltKey(TableShape.BaseType type) {
         Column key = new Column("it's 5%", "id", TableShape.Kind.OTHER, false, true, false, false, type);
-        return onUserTable(new TableShape("\"s\".\"5%\"", false, key, 0, false, List.of(key)), KeyFormat.TEXT);
+        return onUserTable(
+                new TableShape(
+                        "\"s\".\"5%\"",
+                        false, key, 0, false, List.of(key), false, List.of(new TableShape.KeyPart(key, 0, false))),
+                KeyFormat.TEXT);
     }
 
     private static GridMapConfig onUserTable(TableShape shape, KeyFormat keyFormat) {
@@ -168,7 +174,7 @@ class StatementVectorsTest {
                 null,
                 WholeMapCalls.MEMORY,
                 EntryTtl.MEMORY,
-                new UserTableConfig("t", null, "shard-1", true, false, false, null, Map.of(), shape),
+                new UserTableConfig("t", null, "shard-1", true, false, false, null, Map.of(), shape, false),
                 OutsideWrites.AFTER_TTL,
                 Duration.ZERO,
                 Semantics.CACHE);

@@ -42,17 +42,12 @@ record MemberFigures(
     static final int MOST_CLIENTS = 50;
 
     MemberFigures {
-        partitions = copy(partitions);
-        maps = copy(maps);
-        clients = copy(clients);
-        samples = copy(samples);
-        events = copy(events);
-        changeFeeds = copy(changeFeeds);
-    }
-
-    /** A list that an earlier version doesn't send is empty. */
-    private static <T> List<T> copy(List<T> list) {
-        return list == null ? List.of() : List.copyOf(list);
+        partitions = List.copyOf(partitions);
+        maps = List.copyOf(maps);
+        clients = List.copyOf(clients);
+        samples = List.copyOf(samples);
+        events = List.copyOf(events);
+        changeFeeds = List.copyOf(changeFeeds);
     }
 
     record Partitions(String shard, int owned) {}

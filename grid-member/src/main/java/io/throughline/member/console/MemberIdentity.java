@@ -22,7 +22,7 @@ public record MemberIdentity(String name, String health, String version) {
         attributes.setAttribute(HEALTH, health);
     }
 
-    /** Whether it can be asked for its figures: one of an earlier version or inside an application can't. */
+    /** Whether it can be asked for its figures: one inside an application can't. */
     static boolean isToldBy(Member member) {
         return member.getAttribute(HEALTH) != null;
     }

@@ -53,12 +53,10 @@ public interface MemberPages {
         return MemberIdentity.of(member).health();
     }
 
-    /** The member is in the cluster but offers no pages there, because it runs inside an application or is of an older release. */
+    /** The member is in the cluster but offers no pages there, because it runs inside an application. */
     final class NotOffered extends IOException {
         public NotOffered(@Nullable Throwable cause) {
-            super(
-                    "it runs inside an application or is of an older release, so Hazelcast cannot ask it for its health",
-                    cause);
+            super("it runs inside an application, so Hazelcast cannot ask it for its health", cause);
         }
     }
 

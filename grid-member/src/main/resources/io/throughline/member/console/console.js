@@ -191,9 +191,8 @@ function renderMinutes() {
   table(at("minutes").querySelector("table"), ["From", ...FIGURES.map((figure) => `#${figure.title}`)], rows.reverse(), "No samples yet.");
 }
 
-/** Members of earlier versions do not report their change feeds. */
 function feeds(member) {
-  return (answers(member) ? member.changeFeeds ?? [] : []).map((feed) =>
+  return (answers(member) ? member.changeFeeds : []).map((feed) =>
     element(
       "div",
       { class: feed.problem === "" && feed.mismatches === 0 ? "quiet" : "warn" },

@@ -15,19 +15,21 @@ public final class OtherGrids {
 
     private OtherGrids() {}
 
-    /** @throws StartRefusedException after it has terminated the member */
-    public static void leaveIfFound(HazelcastInstance member, MemberStores stores, Path configFile) {
-        // The oldest member refuses members of other grids, unless it is of an earlier release or runs without
-        // Throughline.
-        List<String> strangers = stores.strangersThatStay();
-        if (!strangers.isEmpty()) {
+    /**
+     * The oldest member turns strangers away, but not if it is one itself.
+     *
+     * @throws StartRefusedException after it has terminated the member
+     */
+    public static void leaveStrangers(HazelcastInstance member, MemberStores stores) {
+        stores.strangers().forEach((address, reason) -> {
             member.getLifecycleService().terminate();
-            throw new StartRefusedException("the cluster that this member found isn't its grid's: "
-                    + String.join(", ", strangers)
-                    + " " + (strangers.size() == 1 ? "writes" : "write") + " to none of the shards of " + configFile
-                    + ". Correct join in hazelcast.yaml, or end what runs there without Throughline; a cluster-name of its own"
-                    + " keeps a grid apart from its neighbours");
-        }
+            throw new StartRefusedException(
+                    "this member cannot share a cluster with member " + address + ": " + reason);
+        });
+    }
+
+    /** @throws StartRefusedException after it has terminated the member */
+    public static void leaveSharedShards(HazelcastInstance member, MemberStores stores, Path configFile) {
         List<String> shards = stores.shardsOfAnotherGrid(UNKNOWN_WRITERS_WATCHED);
         if (!shards.isEmpty()) {
             member.getLifecycleService().terminate();

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast;
 
-import com.hazelcast.cluster.memberselector.MemberSelectors;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.iteration.IterationPointer;
@@ -34,7 +33,6 @@ import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -172,24 +170,6 @@ final class GridOperations extends MapOperationProviders {
 
         private boolean isPlain(String map) {
             return StoreArguments.of(service.getMapContainer(map)).store().isPlain();
-        }
-
-        /**
-         * Hazelcast's transactions (5.7.0, {@code TransactionalMapProxySupport}) ask for a load in {@code getForUpdate} only, which makes
-         * the commit depend on the row. Our owners load a missing key without being asked. One of 0.1.0 or earlier, which reports no
-         * patches, would take it for a key that does not exist.
-         */
-        @Override
-        public MapOperation createTxnLockAndGetOperation(
-                String map, Data key, long timeout, long ttl, UUID owner, boolean load, boolean blockReads) {
-            boolean loads = load
-                    || service
-                            .getNodeEngine()
-                            .getClusterService()
-                            .getMembers(MemberSelectors.DATA_MEMBER_SELECTOR)
-                            .stream()
-                            .anyMatch(member -> !PatchAttributes.areReportedBy(member));
-            return super.createTxnLockAndGetOperation(map, key, timeout, ttl, owner, loads, blockReads);
         }
     }
 

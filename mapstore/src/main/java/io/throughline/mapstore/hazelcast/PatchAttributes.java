@@ -9,7 +9,6 @@ import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import io.throughline.mapstore.hazelcast.speedup.BackupBatch;
-import io.throughline.mapstore.writer.GridMembers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,9 +41,9 @@ public final class PatchAttributes {
                 .filter(status -> status.state() != State.ACTIVE)
                 .forEach(
                         status -> attributes.put(PREFIX + status.name(), status.state() + SEPARATOR + status.reason()));
-        // Earlier members do not list these patches as missing, so a client needs to be told that they are there.
+        // Clients and other members send these messages only to a member that announces them.
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_READS.key())) {
-            attributes.put(ReadMessage.ATTRIBUTE, ReadMessage.WITH_MEMORY_ONLY);
+            attributes.put(ReadMessage.ATTRIBUTE, ReadMessage.VERSION);
         }
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_EVICTIONS.key())) {
             attributes.put(EvictionMessage.ATTRIBUTE, "1");
@@ -52,24 +51,13 @@ public final class PatchAttributes {
         if (!attributes.containsKey(PREFIX + Patch.GATHERED_WRITES.key())) {
             attributes.put(BackupBatch.ATTRIBUTE, BackupBatch.VERSION);
         }
-        if (!attributes.containsKey(PREFIX + Patch.TIME_TO_LIVE.key())) {
-            attributes.put(CopyEviction.PARTITIONS_ATTRIBUTE, "1"); // That patch installs our record stores.
-        }
+        attributes.put(CopyEviction.PARTITIONS_ATTRIBUTE, "1");
         return attributes;
-    }
-
-    /** Whether Throughline prepared this member before it joined. Members of the first release do not show that. */
-    public static boolean wasPrepared(Member member) {
-        return GridMembers.namesItsGrid(member);
-    }
-
-    static boolean areReportedBy(Member member) {
-        return member.getAttribute(REPORTS) != null;
     }
 
     /** Returns the patches that were missing or switched off when a member started, or nothing if it does not report its patches. */
     public static Optional<List<PatchStatus>> lacking(Member member) {
-        if (!areReportedBy(member)) {
+        if (member.getAttribute(REPORTS) == null) {
             return Optional.empty();
         }
         List<PatchStatus> lacking = new ArrayList<>();

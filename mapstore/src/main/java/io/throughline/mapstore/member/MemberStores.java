@@ -47,6 +47,7 @@ import io.throughline.mapstore.table.open.MemberTables;
 import io.throughline.mapstore.writer.GridMembers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -180,14 +181,9 @@ public final class MemberStores implements AutoCloseable {
                 .toList();
     }
 
-    /** The members of this one's cluster that may own partitions, and write to no shard of this grid. */
-    public List<String> strangers() {
+    /** Returns the members that must not be in this one's cluster, each by its address and with the reason. */
+    public Map<String, String> strangers() {
         return gridMembers.strangers(hazelcast.getCluster().getMembers());
-    }
-
-    /** As {@link #strangers}, of a member that has just joined: others may have joined with it, and not shown yet that they are ours. */
-    public List<String> strangersThatStay() {
-        return gridMembers.strangersThatStay(hazelcast.getCluster()::getMembers);
     }
 
     /** Told the address of each that is turned away, and why. */

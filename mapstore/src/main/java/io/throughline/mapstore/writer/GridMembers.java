@@ -2,40 +2,38 @@ package io.throughline.mapstore.writer;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
-import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who writes to this grid's shards, and so may own partitions. A member says so by an attribute, which is in its request to
- * join and in every member's list; one of the first release has none, but a row on the shards, which it makes as soon as it has
- * joined. A member with neither would acknowledge puts that no shard of this grid gets. Thread-safe.
+ * Decides who may be in this grid's cluster. A member shows its grid and its protocol in attributes, which are in its request to join and
+ * in every member's list. One without them would acknowledge puts that no shard of this grid gets. Thread-safe.
  */
 public final class GridMembers {
 
     /** Of a member: the grid_id of its shards. */
     static final String ATTRIBUTE = "throughline.grid";
 
-    /** A member without the attribute makes its row some tenths of a second after it has joined, or seconds where processors are short. */
-    private static final Duration ROW_WITHIN = Duration.ofSeconds(15);
+    /** The number of the minor release that last changed what members send each other. */
+    static final String PROTOCOL = "throughline.protocol";
 
-    private static final long LOOK_EVERY_NANOS = 200_000_000;
+    /** Release 0.6.0 announces no protocol. It is the first to have one of these, whether or not its writes are gathered. */
+    private static final List<String> MARKS_OF_0_6 =
+            List.of("throughline.backup-batches", "throughline.patch.gathered-writes");
 
     private static final Logger log = LoggerFactory.getLogger(GridMembers.class);
 
@@ -49,6 +47,7 @@ public final class GridMembers {
         this.grid = gridId.toString();
         this.shards = shards;
         attributes.put(ATTRIBUTE, grid);
+        attributes.put(PROTOCOL, "7");
     }
 
     /**
@@ -79,74 +78,56 @@ public final class GridMembers {
         refusalListeners.add(listener);
     }
 
-    /** As {@link #refusal}, of a request that is being answered. */
-    public @Nullable String answer(Applicant request, Collection<Member> present) {
-        String refusal = refusal(request, present);
-        if (refusal != null) {
-            refusalListeners.forEach(listener -> listener.accept(text(request.address()), refusal));
-        }
-        return refusal;
+    /** Returns why a member may not join, or null if it may. */
+    public @Nullable String answer(Applicant request) {
+        String address = text(request.address());
+        Optional<String> refusal = whyStranger(request.attributes(), request.lite())
+                .or(() -> objectionTo(request.attributes()))
+                .map(reason -> "member " + address + " may not join: " + reason);
+        refusal.ifPresent(text -> refusalListeners.forEach(listener -> listener.accept(address, text)));
+        return refusal.orElse(null);
     }
 
-    /**
-     * Why a member may not join; null if it may. Members of the first release come back in for as long as one of them is there,
-     * as in a rolling restart; a lite member owns no partitions.
-     */
-    public @Nullable String refusal(Applicant request, Collection<Member> present) {
-        String other = request.attributes().get(ATTRIBUTE);
-        String who = "member " + text(request.address()) + " may not join: ";
-        if (grid.equals(other)) {
-            return objections.stream()
-                    .flatMap(objection -> objection.apply(request.attributes()).stream())
-                    .findFirst()
-                    .map(who::concat)
-                    .orElse(null);
-        }
-        if (other != null) {
-            return who + "its shards are those of grid " + other + ", and this cluster's those of grid " + grid
-                    + ". Correct join in its hazelcast.yaml, or shards in its throughline.yaml; a cluster-name of its own keeps a"
-                    + " grid apart from its neighbours";
-        }
-        if (request.lite() || present.stream().anyMatch(GridMembers::mayBeOfTheFirstRelease)) {
-            return null;
-        }
-        return who
-                + "it runs without Throughline, or with an older version, and what was put into its partitions would be on no"
-                + " shard of grid " + grid
-                + ". Start it with this version's jar (docs/guides/embedded.md), as a"
-                + " lite member, or use a client";
+    /** A lite member without Throughline need not agree on anything. */
+    private Optional<String> objectionTo(Map<String, String> applicant) {
+        return objections.stream()
+                .filter(objection -> applicant.containsKey(ATTRIBUTE))
+                .flatMap(objection -> objection.apply(applicant).stream())
+                .findFirst();
     }
 
-    private static boolean mayBeOfTheFirstRelease(Member member) {
-        return !member.isLiteMember() && member.getAttribute(ATTRIBUTE) == null;
-    }
-
-    /** Those of a list that own partitions, or may, and write to no shard of this grid. A shard is asked only where one has no attribute. */
-    public List<String> strangers(Collection<Member> members) {
-        return members.stream()
-                .filter(member -> isOfAnotherGrid(member)
-                        || (mayBeOfTheFirstRelease(member)
-                                && !writes(member.getUuid()).orElse(true)))
-                .map(member -> text(member.getAddress()))
-                .toList();
-    }
-
-    /** As {@link #strangers}, of a member that has just joined: it waits for the rows of those who have joined with it. */
-    public List<String> strangersThatStay(Supplier<? extends Collection<Member>> list) {
-        Deadline end = Deadline.after(ROW_WITHIN);
-        Collection<Member> members = list.get();
-        List<String> found = strangers(members);
-        while (!found.isEmpty() && members.stream().noneMatch(this::isOfAnotherGrid) && !end.hasPassed()) {
-            LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
-            members = list.get();
-            found = strangers(members);
+    /** Returns the members that must not share a cluster with this one, each by its address and with the reason. */
+    public Map<String, String> strangers(Collection<Member> members) {
+        Map<String, String> strangers = new LinkedHashMap<>();
+        for (Member member : members) {
+            whyStranger(member.getAttributes(), member.isLiteMember())
+                    .ifPresent(reason -> strangers.put(text(member.getAddress()), reason));
         }
-        return found;
+        return strangers;
     }
 
-    private boolean isOfAnotherGrid(Member member) {
-        String other = member.getAttribute(ATTRIBUTE);
-        return other != null && !other.equals(grid);
+    /** This is the only check of a member's version. A lite member owns no partitions, so it needs no Throughline. */
+    private Optional<String> whyStranger(Map<String, String> member, boolean lite) {
+        String other = member.get(ATTRIBUTE);
+        if (other == null) {
+            return lite
+                    ? Optional.empty()
+                    : Optional.of(
+                            "it runs without Throughline, so what is put into its partitions is on no shard of grid "
+                                    + grid
+                                    + ". Start it with this version's jar (docs/guides/embedded.md), or as a lite member, or use a client."
+                                    + " If it runs the preview of Throughline, follow CHANGELOG.md, \"Upgrading from 0.5.0 or earlier\"");
+        }
+        if (!other.equals(grid)) {
+            return Optional.of("its shards are those of grid " + other + ", and not of grid " + grid
+                    + ". Correct join in hazelcast.yaml, or shards in throughline.yaml; a cluster-name of its own keeps a"
+                    + " grid apart from its neighbours");
+        }
+        return member.containsKey(PROTOCOL) || MARKS_OF_0_6.stream().anyMatch(member::containsKey)
+                ? Optional.empty()
+                : Optional.of(
+                        "it runs Throughline 0.5.0 or earlier. Stop everything, migrate, and start the new version"
+                                + " (CHANGELOG.md, \"Upgrading from 0.5.0 or earlier\")");
     }
 
     /** Whether a member has ever registered as a writer of this grid; empty if no shard says so and one didn't answer. */

@@ -16,6 +16,7 @@ import com.hazelcast.partition.strategy.DefaultPartitioningStrategy;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.AttemptsConfig;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.ConsoleConfig;
 import io.throughline.mapstore.config.Credentials;
@@ -64,7 +65,13 @@ class HazelcastSettingsTest {
             null,
             List.of(new ShardConfig("shard-1", List.of(new HostAndPort("127.0.0.1", 1)))),
             new ConnectionsConfig(
-                    4, Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(30), Tls.PREFER, null),
+                    4,
+                    Duration.ofSeconds(2),
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(30),
+                    Tls.PREFER,
+                    null,
+                    ChannelBinding.PREFER),
             new WriteConfig(Duration.ofSeconds(15), 10, 10, OnDegraded.REFUSE),
             new ReadConfig(Duration.ofSeconds(15), 10, 10, 2),
             new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
@@ -79,7 +86,8 @@ class HazelcastSettingsTest {
             List.of(),
             MapPatterns.NONE,
             null,
-            false);
+            false,
+            true);
 
     private static Config completed() {
         Config config = new Config();

@@ -3,6 +3,7 @@ package io.throughline.mapstore.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
@@ -37,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ShardConnectionsTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final ConnectionsConfig PATIENT = new ConnectionsConfig(4, MINUTE, MINUTE, MINUTE, Tls.PREFER, null);
+    private static final ConnectionsConfig PATIENT =
+            new ConnectionsConfig(4, MINUTE, MINUTE, MINUTE, Tls.PREFER, null, ChannelBinding.PREFER);
 
     @Test
     void the_primary_is_found_wherever_it_stands_in_the_list(GridDatabase database) throws SQLException {

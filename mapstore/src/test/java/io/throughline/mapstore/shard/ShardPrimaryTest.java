@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
@@ -245,7 +246,7 @@ class ShardPrimaryTest {
         return new ShardConnections(
                 "postgres",
                 new Credentials(role, new Secret(server.password())),
-                new ConnectionsConfig(1, TIMEOUT, TIMEOUT, TIMEOUT, Tls.DISABLE, null),
+                new ConnectionsConfig(1, TIMEOUT, TIMEOUT, TIMEOUT, Tls.DISABLE, null, ChannelBinding.PREFER),
                 "a test");
     }
 

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.internal.SilentPort;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.HostAndPort;
@@ -259,7 +260,7 @@ class SilentHostTest {
     }
 
     private static ConnectionsConfig limits(Duration connectTimeout, Duration socketTimeout, Tls tls) {
-        return new ConnectionsConfig(4, connectTimeout, socketTimeout, MINUTE, tls, null);
+        return new ConnectionsConfig(4, connectTimeout, socketTimeout, MINUTE, tls, null, ChannelBinding.PREFER);
     }
 
     private static HostAndPort closedPort() {

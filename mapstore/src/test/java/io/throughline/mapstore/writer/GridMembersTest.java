@@ -7,9 +7,11 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.impl.MemberImpl;
 import com.hazelcast.version.MemberVersion;
 import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Who may join, as the oldest member decides it. */
@@ -18,7 +20,7 @@ class GridMembersTest {
     private static final UUID GRID = UUID.randomUUID();
     private static final MemberVersion VERSION = MemberVersion.of("5.7.0");
 
-    private static final Member OURS = member(false, Map.of(GridMembers.ATTRIBUTE, GRID.toString()));
+    private static final Member OURS = member(false, new GridMembers(GRID, List.of()).attributes());
     private static final Member OF_ANOTHER_GRID = member(false, Map.of(GridMembers.ATTRIBUTE, "another"));
     private static final Member UNMARKED = member(false, Map.of());
     private static final Member LITE = member(true, Map.of());
@@ -38,25 +40,39 @@ class GridMembersTest {
         }
     }
 
-    private boolean mayJoin(Member member, Member... present) {
-        return members.refusal(
-                        new GridMembers.Applicant(member.getAddress(), member.getAttributes(), member.isLiteMember()),
-                        List.of(present))
-                == null;
+    private static Member ofThisGrid(String... attributes) {
+        Map<String, String> all = new HashMap<>(Map.of(GridMembers.ATTRIBUTE, GRID.toString()));
+        List.of(attributes).forEach(name -> all.put(name, "1"));
+        return member(false, all);
     }
 
-    /** As in a rolling restart, when the new ones are the oldest by now. */
-    @Test
-    void a_member_of_the_first_release_may_come_back_while_another_one_is_there() {
-        assertThat(mayJoin(UNMARKED, OURS, UNMARKED)).isTrue();
-        assertThat(mayJoin(UNMARKED, OURS)).isFalse();
-        assertThat(mayJoin(UNMARKED, OURS, LITE)).isFalse();
+    /** Also checks that a member which is there already is judged as one that asks to join. */
+    private @Nullable String refusalOf(Member member) {
+        String refusal = members.answer(
+                new GridMembers.Applicant(member.getAddress(), member.getAttributes(), member.isLiteMember()));
+        assertThat(members.strangers(List.of(member)).values().stream()
+                        .map("member 127.0.0.1:5701 may not join: "::concat)
+                        .findFirst()
+                        .orElse(null))
+                .isEqualTo(refusal);
+        return refusal;
     }
 
     @Test
-    void whoever_writes_to_other_shards_may_not_join_and_whoever_owns_no_partition_may() {
-        assertThat(mayJoin(OURS, OURS)).isTrue();
-        assertThat(mayJoin(LITE, OURS)).isTrue();
-        assertThat(mayJoin(OF_ANOTHER_GRID, OURS, UNMARKED)).isFalse();
+    void members_of_0_6_0_may_join_with_and_without_gathered_writes_but_older_ones_may_not() {
+        assertThat(refusalOf(ofThisGrid("throughline.patches", "throughline.backup-batches")))
+                .isNull();
+        assertThat(refusalOf(ofThisGrid("throughline.patches", "throughline.patch.gathered-writes")))
+                .isNull();
+        assertThat(refusalOf(ofThisGrid("throughline.patches", "throughline.lease")))
+                .contains("0.5.0 or earlier", "Stop everything, migrate, and start");
+    }
+
+    @Test
+    void whoever_writes_to_other_shards_or_to_none_may_not_join_and_whoever_owns_no_partition_may() {
+        assertThat(refusalOf(OURS)).isNull();
+        assertThat(refusalOf(LITE)).isNull();
+        assertThat(refusalOf(UNMARKED)).contains("runs without Throughline");
+        assertThat(refusalOf(OF_ANOTHER_GRID)).contains("those of grid another");
     }
 }

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 /** Takes one {@link SecuringStep} after the other, until the grid is secure or the operator has to act. One use. */
 final class Securing {
 
-    static final String EARLIER_CLIENTS =
-            "Resilient clients of 0.2.0 and earlier cannot start with a throughline.yaml that has the block security. Upgrade them, or leave them a copy without the block.";
-
     private static final String AGAIN = "Then run this command again.";
     private static final String NEW_PASSWORD =
             "If applications have had the members' database password, change it, because it opens every table (docs/operations/security.md).";
@@ -73,7 +70,6 @@ final class Securing {
                 : "Stop, for you to copy the files and restart the members one by one.";
         List<String> steps = new ArrayList<>();
         if (step == SecuringStep.SET_ACCEPT) {
-            steps.add(EARLIER_CLIENTS);
             steps.add("Make " + tlsFiles() + ", unless they exist. The authority's key goes to " + folder.authorityKey()
                     + ".");
             steps.addAll(GridUsers.describeSetUp(RunningGrid.read(folder.throughlineYaml())));
@@ -114,7 +110,6 @@ final class Securing {
                     return stopAt(step);
                 }
                 case SET_ACCEPT -> {
-                    progress.step("", EARLIER_CLIENTS);
                     withoutBlock = Files.readString(folder.throughlineYaml());
                     prepare(setUpUsers);
                     set(Mode.ACCEPT);
@@ -155,13 +150,9 @@ final class Securing {
     private SecuringReport failed(RestartOutcome outcome, @Nullable String withoutBlock) {
         look();
         if (outcome.exitCode() == ExitCode.NO && withoutBlock != null) {
-            // An up of an earlier release could not start a member again with the block.
+            // No member was stopped, so none has read the block.
             WholeFile.write(folder.throughlineYaml(), withoutBlock);
-            return report(
-                    ExitCode.NO,
-                    List.of(
-                            outcome.text(),
-                            "The block security was taken out again. If an earlier release runs this grid, use './grid down' and './grid up --secure'."));
+            return report(ExitCode.NO, List.of(outcome.text(), "The block security was taken out again."));
         }
         return report(outcome.exitCode(), List.of(outcome.text(), AGAIN));
     }

@@ -10,11 +10,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "enable",
-        description = {
-            "Lets partitions move between shards from now on. This cannot be undone.",
-            "Upgrade all members, resilient clients and commands first, because the grid then refuses those of earlier releases."
-        },
-        footer = {"  ./grid shards enable --dry-run    show what must be upgraded first", "  ./grid shards enable"})
+        description = "Lets partitions move between shards from now on. This cannot be undone.",
+        footer = {
+            "  ./grid shards enable --dry-run    show the steps, and what is in their way",
+            "  ./grid shards enable"
+        })
 final class ShardsEnable implements Callable<Integer> {
 
     @Mixin

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
             "0:Every member was restarted, and the grid is ready.",
             "1:A check failed, and no member was stopped.",
             "3:The grid is not running.",
-            "6:A member did not come back or get ready, or an earlier release runs the grid.",
+            "6:A member did not come back or get ready, or another command than up holds the grid's folder.",
             "8:The grid is starting, stopping or already restarting.",
             "130:Ctrl-C ended the restart between two members."
         },

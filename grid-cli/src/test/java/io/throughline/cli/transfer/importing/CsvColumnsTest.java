@@ -60,7 +60,15 @@ class CsvColumnsTest {
     }
 
     private static TableShape table(Column... columns) {
-        return new TableShape("public.items", false, columns[0], 0, false, List.of(columns));
+        return new TableShape(
+                "public.items",
+                false,
+                columns[0],
+                0,
+                false,
+                List.of(columns),
+                false,
+                List.of(new TableShape.KeyPart(columns[0], 0, false)));
     }
 
     private static CsvOptions into(TableShape table, Spellings spellings, String... ignored) {
@@ -125,7 +133,7 @@ class CsvColumnsTest {
                 Stream.concat(key.stream(), Stream.of(column("value", Kind.INTEGER)))
                         .toList(),
                 false,
-                key.stream().map(column -> new KeyPart(column, 0)).toList());
+                key.stream().map(column -> new KeyPart(column, 0, false)).toList());
     }
 
     @Test
@@ -173,7 +181,7 @@ class CsvColumnsTest {
                 false,
                 key,
                 false,
-                key.stream().map(column -> new KeyPart(column, 0)).toList());
+                key.stream().map(column -> new KeyPart(column, 0, false)).toList());
         TableShape days = table(column("day", Kind.DATE), column("amount", Kind.INTEGER));
 
         assertThat(read("code,way,urgent\nde ,\"a\"\"b\",t\ndeu,mail,no\n", into(links, UNTOLD)))

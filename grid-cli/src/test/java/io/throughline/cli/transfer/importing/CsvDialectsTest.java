@@ -441,7 +441,15 @@ class CsvDialectsTest {
                 column("title", Kind.TEXT),
                 column("amount", Kind.BIGINT),
                 column("body", Kind.TEXT));
-        TableShape table = new TableShape("public.notes", false, columns.get(0), 0, false, columns);
+        TableShape table = new TableShape(
+                "public.notes",
+                false,
+                columns.get(0),
+                0,
+                false,
+                columns,
+                false,
+                List.of(new TableShape.KeyPart(columns.get(0), 0, false)));
         ColumnOptions options = new ColumnOptions(
                 table, Map.of(), List.of(), false, Map.of(), ignored, new Spellings(null, null, null));
         return new CsvOptions("key", "value", null, escapes, false, null, options);

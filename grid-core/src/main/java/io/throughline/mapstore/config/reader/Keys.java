@@ -79,7 +79,7 @@ final class Keys {
             new Flag(
                     "resharding",
                     false,
-                    "`./grid shards enable` sets it, so that earlier releases refuse the file. Setting it yourself enables nothing."));
+                    "`./grid shards enable` sets it, and programs then ask the shards which shards the grid has. Setting it yourself enables nothing."));
     static final Choice<Durability> DURABILITY = ROOT.add(
             new Choice<>(
                     "durability",

@@ -29,12 +29,6 @@ record ClientEvictor(HazelcastClientInstanceImpl client) implements Evictor {
         return evict(map, key, CopyEviction.WHOLE_PARTITION);
     }
 
-    @Override
-    public boolean evictsOnlyKeys(UUID owner) {
-        Member member = client.getClientClusterService().getMember(owner);
-        return member != null && member.getAttribute(CopyEviction.PARTITIONS_ATTRIBUTE) == null;
-    }
-
     private CompletableFuture<?> evict(String map, Object key, long threadId) {
         Data data = serialized(key);
         int partition = client.getClientPartitionService().getPartitionId(data);

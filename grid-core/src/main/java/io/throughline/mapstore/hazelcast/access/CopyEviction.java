@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * A client's request that drops a key's copy from memory and never deletes its row. It is Hazelcast's evict request with one more frame.
- * The protocol ignores frames that it does not know, so members of earlier releases run it as an ordinary evict. The Python client
+ * The protocol ignores frames that it does not know, so Hazelcast's own codec can read it. The Python client
  * builds the same request in {@code copy_eviction.py}.
  */
 public final class CopyEviction {
@@ -18,14 +18,14 @@ public final class CopyEviction {
 
     /**
      * Our record stores let this thread id pass every lock, and no real thread has it. A subclass of the operation would not do, because
-     * it arrives at another member as Hazelcast's own class. On a member of an earlier release, the eviction waits for the lock.
+     * it arrives at another member as Hazelcast's own class.
      */
     public static final long THREAD_ID = Long.MIN_VALUE + 1_953_000_001;
 
     /** With this thread id, an eviction passes locks too, and drops all copies of its key's partition. */
     public static final long WHOLE_PARTITION = THREAD_ID + 1;
 
-    /** A member without this attribute takes {@link #WHOLE_PARTITION} for a thread, and drops only the key. */
+    /** Clients of 0.6.0 warn of a member that lacks this attribute, because it would not know {@link #WHOLE_PARTITION}. */
     public static final String PARTITIONS_ATTRIBUTE = "throughline.partition-evictions";
 
     private CopyEviction() {}

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.access;
 
-import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
@@ -23,12 +22,6 @@ record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
     @Override
     public CompletableFuture<?> evictPartitionOf(String map, Object key) {
         return invoke(CopyEviction.operationOnPartition(map, engine.toData(key)));
-    }
-
-    @Override
-    public boolean evictsOnlyKeys(UUID owner) {
-        Member member = engine.getClusterService().getMember(owner);
-        return member != null && member.getAttribute(CopyEviction.PARTITIONS_ATTRIBUTE) == null;
     }
 
     private CompletableFuture<?> invoke(EvictOperation eviction) {

@@ -33,9 +33,6 @@ public interface Evictor {
     /** As {@link #evict}, for all keys of this key's partition. The owner also empties Near Caches, and refills query caches. */
     CompletableFuture<?> evictPartitionOf(String map, Object key);
 
-    /** Tells whether the member is known to drop only the one key for {@link #evictPartitionOf}. */
-    boolean evictsOnlyKeys(UUID owner);
-
     /** Sends one message with up to {@link #MOST_KEYS} keys to their owner, and returns the outcome for each. It is not tried again. */
     CompletableFuture<List<EvictionOutcome>> evictAll(UUID owner, String map, List<?> keys);
 

@@ -54,20 +54,10 @@ public final class MemberReader {
 
     /** Tells whether a member knows the message, and this client has a connection of its own to it. */
     public boolean canAsk(UUID owner) {
-        return formKnownTo(owner) != null;
-    }
-
-    /** As {@link #canAsk}, for {@link #readMemory}. */
-    public boolean canAskMemory(UUID owner) {
-        String form = formKnownTo(owner);
-        return form != null && form.compareTo(ReadMessage.WITH_MEMORY_ONLY) >= 0;
-    }
-
-    private @Nullable String formKnownTo(UUID owner) {
         Member member = client.getClientClusterService().getMember(owner);
-        return member == null || client.getConnectionManager().getActiveConnection(owner) == null
-                ? null
-                : member.getAttribute(ReadMessage.ATTRIBUTE);
+        return member != null
+                && member.getAttribute(ReadMessage.ATTRIBUTE) != null
+                && client.getConnectionManager().getActiveConnection(owner) != null;
     }
 
     /** Returns the id by which Hazelcast knows the current thread as the holder of locks. */

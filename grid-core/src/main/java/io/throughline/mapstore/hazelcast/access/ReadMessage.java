@@ -26,8 +26,8 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
     /** Only a member with this attribute knows the message. */
     public static final String ATTRIBUTE = "throughline.member-reads";
 
-    /** The attribute's value on a member that heeds {@code memoryOnly}. Release 0.3.0 has the value 1. */
-    public static final String WITH_MEMORY_ONLY = "2";
+    /** The attribute's value, which clients of 0.6.0 compare. */
+    public static final String VERSION = "2";
 
     /** More keys would hold up a partition thread, and their loads would not fit into one query. */
     public static final int MOST_KEYS = 128;
@@ -64,7 +64,7 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
                 OwnMessages.keysOf(message),
                 header.getLong(THREAD_OFFSET),
                 header.getInt(PATIENCE_OFFSET),
-                header.limit() > MEMORY_ONLY_OFFSET && header.get(MEMORY_ONLY_OFFSET) != 0);
+                header.get(MEMORY_ONLY_OFFSET) != 0);
     }
 
     public static ClientMessage encodeAnswer(@Nullable Data[] values) {

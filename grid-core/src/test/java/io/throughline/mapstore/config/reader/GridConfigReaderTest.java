@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.config.AttemptsConfig;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.ConsoleConfig;
 import io.throughline.mapstore.config.Credentials;
@@ -84,7 +85,8 @@ class GridConfigReaderTest {
                                 Duration.ofSeconds(5),
                                 Duration.ofSeconds(30),
                                 Tls.PREFER,
-                                null),
+                                null,
+                                ChannelBinding.PREFER),
                         new WriteConfig(Duration.ofSeconds(15), 20_000, 256, OnDegraded.REFUSE),
                         new ReadConfig(Duration.ofSeconds(15), 20_000, 256, 2),
                         new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
@@ -98,7 +100,8 @@ class GridConfigReaderTest {
                         List.of(),
                         MapPatterns.NONE,
                         null,
-                        false));
+                        false,
+                        true));
     }
 
     @Test
@@ -150,7 +153,8 @@ class GridConfigReaderTest {
                                 Duration.ofMinutes(1),
                                 Duration.ofSeconds(500),
                                 Tls.VERIFY_FULL,
-                                temp.resolve("secrets/throughline.password")),
+                                temp.resolve("secrets/throughline.password"),
+                                ChannelBinding.PREFER),
                         new WriteConfig(Duration.ofSeconds(61), 10, 9, OnDegraded.WARN),
                         new ReadConfig(Duration.ofMillis(60_500), 8, 7, 4),
                         new AttemptsConfig(Duration.ofSeconds(30), Duration.ofHours(2)),
@@ -196,7 +200,8 @@ class GridConfigReaderTest {
                         List.of(),
                         MapPatterns.NONE,
                         null,
-                        false));
+                        false,
+                        true));
     }
 
     @Test

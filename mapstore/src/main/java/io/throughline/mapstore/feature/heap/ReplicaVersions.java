@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The counters by which an owner and its backups number the writes of each map in a partition. Hazelcast's anti-entropy task forgets those
- * of dropped record stores only every 30 s. This class does so at once, with the same message, which older members understand too.
+ * of dropped record stores only every 30 s. This class does so at once, with the same message.
  *
  * <p>Each method runs on the thread of its partition.
  */

@@ -98,10 +98,7 @@ final class MapLoads implements WholeMaps, AutoCloseable {
         List<ShardLoad> loads = loads(map, InitialLoad.ALL, patience);
         CompletableFuture<Void> load = CompletableFuture.runAsync(
                         () -> prepare(map, replace, loads), MapLoads::inThread)
-                .thenCompose(prepared -> begin(loads))
-                // A load that finds memory full may have ended already. This is a partition's thread, which must
-                // not call other partitions.
-                .whenCompleteAsync((done, failed) -> tellOlderMembers(map), MapLoads::inThread);
+                .thenCompose(prepared -> begin(loads));
         asked.merge(map, load, (before, now) -> before.isDone() ? now : CompletableFuture.allOf(before, now));
     }
 
@@ -129,11 +126,6 @@ final class MapLoads implements WholeMaps, AutoCloseable {
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RefusedException refused ? ClientErrors.of(refused) : failed;
         }
-    }
-
-    /** One of an earlier release that has joined meanwhile keeps everybody waiting until it hears that the keys are loaded. */
-    private void tellOlderMembers(String map) {
-        new MemberMaps(member).announceKeysLoaded(map);
     }
 
     private List<ShardLoad> loads(String map, InitialLoad which, Duration patience) {

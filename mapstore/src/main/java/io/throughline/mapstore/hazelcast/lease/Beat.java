@@ -29,7 +29,7 @@ record Beat(
 
     private static final int UUID_BYTES = 2 * Long.BYTES;
 
-    /** The cluster's time, as the sender has it, follows the beat in the same message. The standing comes last, because 0.5.0 has none. */
+    /** The cluster's time, as the sender has it, stands before the standing in the same message. */
     @SuppressWarnings("EnumOrdinal") // Standing fixes its order.
     byte[] toBytes(long clusterTime) {
         int members = 2 + suspects.size() + released.size();
@@ -62,9 +62,12 @@ record Beat(
                 bytes.get() != 0,
                 members(bytes),
                 members(bytes),
-                bytes.remaining() > Long.BYTES
-                        ? Standing.of(bytes.get(bytes.position() + Long.BYTES))
-                        : Standing.SERVING);
+                standingAfterTime(bytes.duplicate()));
+    }
+
+    private static Standing standingAfterTime(ByteBuffer rest) {
+        rest.getLong();
+        return Standing.of(rest.get());
     }
 
     private static UUID member(ByteBuffer bytes) {

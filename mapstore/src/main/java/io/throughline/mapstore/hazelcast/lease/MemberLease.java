@@ -195,10 +195,7 @@ public final class MemberLease {
             }
             ByteBuffer message = ByteBuffer.wrap(packet.toByteArray());
             Beat beat = Beat.of(message);
-            if (message.hasRemaining()) {
-                clusterTime.follow(
-                        node.getClusterService(), beat.from(), message.getLong(), clock.millis() - beat.echo());
-            }
+            clusterTime.follow(node.getClusterService(), beat.from(), message.getLong(), clock.millis() - beat.echo());
             long silentTicks = receive(beat);
             if (silentTicks > Ledger.FRESH_TICKS) {
                 log.info(

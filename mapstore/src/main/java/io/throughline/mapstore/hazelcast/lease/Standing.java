@@ -2,7 +2,7 @@ package io.throughline.mapstore.hazelcast.lease;
 
 /** What a member says of itself in its beats. A beat carries the position in this list, so new constants go to the end. */
 enum Standing {
-    /** It serves, and it stays. Members before 0.6.0 say nothing else. */
+    /** It serves, and it stays. */
     SERVING,
     LEAVING,
     /** One of its partition threads hangs, so it asks to be replaced. */

@@ -12,7 +12,6 @@ import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.PartitionContainer;
 import com.hazelcast.map.impl.nearcache.invalidation.UuidFilter;
 import com.hazelcast.map.impl.operation.IsPartitionLoadedOperationFactory;
-import com.hazelcast.map.impl.operation.KeyLoadStatusOperationFactory;
 import com.hazelcast.map.impl.operation.LoadAllOperation;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
@@ -146,11 +145,5 @@ public final class MemberMaps {
     public Map<Integer, Boolean> areLoaded(String map, Collection<Integer> partitions) throws Exception {
         return engine.getOperationService()
                 .invokeOnPartitions(MapService.SERVICE_NAME, new IsPartitionLoadedOperationFactory(map), partitions);
-    }
-
-    /** Tells all partitions that a map's keys are loaded, and does not wait. */
-    public void announceKeysLoaded(String map) {
-        var unused = engine.getOperationService()
-                .invokeOnAllPartitionsAsync(MapService.SERVICE_NAME, new KeyLoadStatusOperationFactory(map, null));
     }
 }

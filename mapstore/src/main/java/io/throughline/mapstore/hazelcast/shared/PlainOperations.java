@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The operations that an application's {@code delete} and {@code evict} become on a plain map. Hazelcast finds this class as a service.
  *
  * <p><b>Hazelcast's own {@code EvictOperation} never deletes a row</b>, whoever sends it. Members of every release use it to drop a copy.
- * An eviction that deletes is therefore another class, which earlier releases can neither send nor read.
+ * An eviction that deletes is therefore another class.
  */
 public final class PlainOperations implements DataSerializerHook {
 

@@ -31,11 +31,8 @@ class BeatTest {
     }
 
     @Test
-    void a_member_of_0_5_0_and_an_unknown_standing_count_as_serving() {
+    void an_unknown_standing_counts_as_serving() {
         byte[] bytes = new Beat(member(), member(), 1, 1, true, Set.of(), Set.of(), Standing.HUNG).toBytes(0);
-        assertThat(Beat.of(ByteBuffer.wrap(bytes, 0, bytes.length - 1)).standing())
-                .isEqualTo(Standing.SERVING);
-
         bytes[bytes.length - 1] = 99;
         assertThat(Beat.of(ByteBuffer.wrap(bytes)).standing()).isEqualTo(Standing.SERVING);
     }
@@ -43,7 +40,7 @@ class BeatTest {
     @Test
     void an_incomplete_beat_is_refused() {
         byte[] bytes = beat().toBytes(0);
-        for (int length = 0; length < bytes.length - Long.BYTES - 1; length++) {
+        for (int length = 0; length < bytes.length; length++) {
             ByteBuffer part = ByteBuffer.wrap(bytes, 0, length);
 
             assertThatThrownBy(() -> Beat.of(part)).isInstanceOf(BufferUnderflowException.class);

@@ -56,8 +56,7 @@ public final class JoinCheck implements InvocationHandler {
         }
         if (arguments != null && arguments.length == 1 && arguments[0] instanceof JoinRequest request) {
             String refusal = members.answer(
-                    new GridMembers.Applicant(request.getAddress(), request.getAttributes(), request.isLiteMember()),
-                    node.getClusterService().getMembers());
+                    new GridMembers.Applicant(request.getAddress(), request.getAttributes(), request.isLiteMember()));
             if (refusal != null) {
                 if (!isConnected(request.getUuid())) {
                     throw new ApplicantGone();

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * texts and decimals as doubles.
  *
  * <p>Each place that applies a predicate calls {@link #typed} first: a scan of rows, a query of memory, an entry processor, a listener's
- * filter and a transaction. Only Hazelcast's own predicates travel between members, so members of earlier releases can read them.
+ * filter and a transaction. Only Hazelcast's own predicates travel between members.
  *
  * <p>A member does not know the order of every type. Before a scan, {@link #listed} lets PostgreSQL find the matching values of such a
  * column, and the comparison becomes one with their texts. Everywhere else a range is refused, and equality is that of the texts. Immutable.

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Hazelcast 5.7.0 has the backups repeat what the owner did, so each runs the entry processor again. That is right only if they
  * hold the same entries as the owner, and here they don't: loads are not backed up, and each copy expires by itself. So the backups
- * get the owner's values. Only Hazelcast's own backup operations are sent, which members of earlier releases understand too.
+ * get the owner's values. Only Hazelcast's own backup operations are sent.
  *
  * <p>Everything here runs on the partition thread.
  */

@@ -547,8 +547,8 @@ public class GridRecordStore extends DefaultRecordStore {
     }
 
     /**
-     * Only an owner of an earlier release has its backups run a processor ({@link Backups}). The result may differ from the owner's, so
-     * the backup drops the entry.
+     * Owners send their values instead ({@link Backups}). Should a backup run a processor all the same, its result may differ from the
+     * owner's, so it drops the entry.
      */
     @Override
     public @Nullable Record putBackupForEntryProcessor(
@@ -563,7 +563,7 @@ public class GridRecordStore extends DefaultRecordStore {
         return null;
     }
 
-    /** Only an owner of an earlier release sends this. The backup's value may be older than the owner's, so it drops the entry. */
+    /** As above. The backup's value may be older than the owner's, so it drops the entry. */
     @Override
     public boolean setTtlBackup(Data key, long ttl) {
         removeByKey(key, true);
@@ -600,7 +600,7 @@ public class GridRecordStore extends DefaultRecordStore {
     @Override
     public void startLoading() {}
 
-    /** Nothing: an older member asks for it. */
+    /** Nothing, because a map has no first load. */
     @Override
     public void maybeDoInitialLoad() {}
 

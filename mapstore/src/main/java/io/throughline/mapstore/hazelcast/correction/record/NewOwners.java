@@ -52,7 +52,7 @@ final class NewOwners {
      *     runs ({@code MigrationPlanTask.waitOngoingMigrations}), and plans this one again afterwards.
      */
     boolean mustWait(MigrationInfo migration, long nowNanos) {
-        // A stock master, or one of release 0.4.0, would pause for 3 s after the failure.
+        // A stock master would pause for 3 s after the failure.
         Member master = engine.getClusterService().getMember(migration.getMaster());
         if (master != null && MemberLease.beats(master) && PartitionOwners.isPromotionDue(engine.getNode())) {
             throw new IllegalStateException(

@@ -35,7 +35,7 @@ final class ServiceCheck {
                         null);
     }
 
-    /** Backups, evictions, rollbacks and an older member's first use of a partition must go on, because other members may serve the map. */
+    /** Backups, evictions, rollbacks and a first use of a partition must go on, because other members may serve the map. */
     private static boolean usesEntries(Step<?> first, MapOperation operation) {
         if (first != UtilSteps.DIRECT_RUN_STEP) {
             return !(operation instanceof BackupOperation

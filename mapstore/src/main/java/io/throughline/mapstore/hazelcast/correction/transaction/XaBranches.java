@@ -6,7 +6,6 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.FutureUtil;
 import com.hazelcast.map.impl.tx.MapTransactionLogRecord;
 import com.hazelcast.map.impl.tx.TxnUnlockOperation;
-import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.SerializableList;
 import com.hazelcast.spi.impl.operationservice.Operation;
@@ -42,8 +41,7 @@ import org.slf4j.LoggerFactory;
  * repeated either, and counts as unknown.
  *
  * <p>So a commit adds <i>notes</i> to the copies: one before it sends a part, and one with its error. A note has the form of a part, so that
- * Hazelcast backs it up, moves it and drops it with the branch. Its text is the key of a record that only unlocks, which is harmless on a
- * member of an earlier release.
+ * Hazelcast backs it up, moves it and drops it with the branch. Its text is the key of a record that only unlocks.
  *
  * <p>Thread-safe. All methods block.
  */
@@ -76,7 +74,7 @@ final class XaBranches {
         if (!outcomes.hasFailed()) {
             return;
         }
-        Branch branch = read(part.getXid()).orElse(new Branch(List.of()));
+        Branch branch = read(part.getXid());
         boolean earlier = true;
         for (XATransactionDTO other : branch.parts()) {
             if (other.getTxnId().equals(part.getTxnId())) {
@@ -97,10 +95,7 @@ final class XaBranches {
      * @return false if that is left to Hazelcast
      */
     boolean finish(SerializableXID xid, boolean commit) {
-        Branch branch = read(xid).orElse(null);
-        if (branch == null) {
-            return false;
-        }
+        Branch branch = read(xid);
         if (commit && branch.copies().isEmpty()) {
             throw new TransactionException("The grid has no prepared XA branch " + xid
                     + ". It was finished earlier, or was lost with its members. Read its keys."
@@ -237,16 +232,11 @@ final class XaBranches {
                 ((TxnUnlockOperation) note.getRecords().iterator().next().newCommitOperation()).getKey());
     }
 
-    /** Empty if the branch's owner is a member of an earlier release. */
-    private Optional<Branch> read(SerializableXID xid) {
-        try {
-            SerializableList copies = (SerializableList) invoke(xid, new ReadXaBranch(xid));
-            return Optional.of(new Branch(copies.getCollection().stream()
-                    .map(engine::<XATransactionDTO>toObject)
-                    .toList()));
-        } catch (HazelcastSerializationException unknownOperation) {
-            return Optional.empty();
-        }
+    private Branch read(SerializableXID xid) {
+        SerializableList copies = (SerializableList) invoke(xid, new ReadXaBranch(xid));
+        return new Branch(copies.getCollection().stream()
+                .map(engine::<XATransactionDTO>toObject)
+                .toList());
     }
 
     private Object invoke(SerializableXID xid, Operation operation) {

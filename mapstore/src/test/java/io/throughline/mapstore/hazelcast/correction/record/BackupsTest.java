@@ -241,7 +241,7 @@ class BackupsTest {
     }
 
     @Test
-    void a_backup_neither_loads_nor_keeps_a_result_of_its_own_for_an_owner_of_an_earlier_release() throws Exception {
+    void a_backup_neither_loads_nor_keeps_a_result_of_its_own() throws Exception {
         HazelcastInstance backup = backups().get(0);
         Data data = Partitions.engine(backup).toData(key);
         try (Connection sql = grid.database().connect(SHARD);

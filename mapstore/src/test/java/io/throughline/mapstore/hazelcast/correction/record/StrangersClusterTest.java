@@ -26,7 +26,7 @@ class StrangersClusterTest {
                     .isInstanceOf(StartRefusedException.class)
                     .hasMessageContaining("127.0.0.1:"
                             + guest.getCluster().getLocalMember().getAddress().getPort()
-                            + " writes to none of the shards");
+                            + ": it runs without Throughline");
         }
     }
 }
