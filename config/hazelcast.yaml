@@ -63,8 +63,6 @@ hazelcast:
         write-delay-seconds: 0
         # A store waits for a commit; a partition's thread must not.
         offload: true
-        properties:
-          throughline.config: throughline.yaml
     # JSON, kept byte for byte.
     documents: *written-through
     # byte[].

@@ -42,7 +42,7 @@ class Ipv6ServerTest {
             Path settings = prepare(server, address);
             int port = PortClaims.untilExit(1).get(0);
             List<String> members = List.of("127.0.0.1:" + port);
-            Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(members, settings));
+            Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(members));
 
             try (MemberProcess member = MemberProcess.builder(folder)
                     .home(folder.resolve("member"))

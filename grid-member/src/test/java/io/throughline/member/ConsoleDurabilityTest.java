@@ -136,7 +136,7 @@ class ConsoleDurabilityTest {
                 name,
                 "REVOKE EXECUTE ON FUNCTION pg_current_wal_lsn(), pg_current_wal_flush_lsn(), pg_current_wal_insert_lsn(),"
                         + " pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn() FROM PUBLIC");
-        Path yaml = Files.writeString(folder.resolve("throughline.yaml"), """
+        Files.writeString(folder.resolve("throughline.yaml"), """
                 members: 1
                 database: {name: %1$s, user: %1$s, password-file: %2$s}
                 migration: {user: postgres, password-file: %2$s}
@@ -148,8 +148,7 @@ class ConsoleDurabilityTest {
                 """.formatted(
                         name, primary.passwordFile(), primary.address(), standby.address(), settings));
         int port = PortClaims.untilExit(1).get(0);
-        Files.writeString(
-                folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port), yaml));
+        Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
         MemberProcess member = MemberClasses.giveTo(MemberProcess.builder(folder))
                 .name("member-1")
                 .home(folder.resolve("member-1"))

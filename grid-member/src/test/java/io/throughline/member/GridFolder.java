@@ -53,7 +53,7 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         Path throughlineYaml = config.directory().resolve("throughline.yaml");
         // For members within applications. From 5701 on they would take a port of a ./grid that another module's tests
         // are starting.
-        String hazelcastYaml = HazelcastYaml.forMembers(config.members(), throughlineYaml)
+        String hazelcastYaml = HazelcastYaml.forMembers(config.members())
                 .replace("port: 5701", "port: " + PortClaims.untilExit(1).get(0));
         try {
             Files.createDirectories(config.directory());

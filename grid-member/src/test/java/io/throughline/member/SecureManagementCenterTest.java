@@ -66,12 +66,11 @@ class SecureManagementCenterTest {
                 "CREATE DATABASE throughline",
                 "CREATE ROLE throughline LOGIN PASSWORD '" + server.password() + "' IN ROLE pg_read_all_stats");
         Authority.create().writeMemberFiles(Files.createDirectory(folder.resolve("tls")));
-        Path settings = allowPlainClient("127.0.0.1");
+        allowPlainClient("127.0.0.1");
         addUser("management_center", "--admin");
         addUser("monitor", "--monitor");
         int port = PortClaims.untilExit(1).get(0);
-        Files.writeString(
-                folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port), settings));
+        Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
         member = MemberClasses.giveTo(MemberProcess.builder(folder))
                 .name("member-1")
                 .home(folder.resolve("member-1"))
@@ -201,8 +200,8 @@ class SecureManagementCenterTest {
                 .isZero();
     }
 
-    private static Path allowPlainClient(String address) throws IOException {
-        return Files.writeString(
+    private static void allowPlainClient(String address) throws IOException {
+        Files.writeString(
                 folder.resolve("throughline.yaml"), """
                 members: 1
                 durability: single

@@ -96,8 +96,7 @@ class SecureMemberTest {
         authority.writeCertificate(folder.resolve("tls/ca.pem"));
         issue(Duration.ofDays(365));
         int port = PortClaims.untilExit(1).get(0);
-        Files.writeString(
-                folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port), settings));
+        Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
 
         server.stop(); // This holds the member in its start.
         member = MemberClasses.giveTo(MemberProcess.builder(folder))

@@ -15,6 +15,7 @@ import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.internal.Finding;
+import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.doctor.Diagnosis;
 import io.throughline.member.doctor.Doctor;
 import io.throughline.member.pages.GridLogin;
@@ -108,6 +109,32 @@ class StockMemberIT {
                     member.destroyForcibly().waitFor();
                 }
             }
+        } finally {
+            folder.close();
+        }
+    }
+
+    @Test
+    void one_without_the_listener_ends_with_the_way_out() throws Exception {
+        GridFolder folder = GridFolder.create(2 * MEMBERS);
+        try {
+            Files.writeString(
+                    Files.createDirectories(folder.configDirectory()).resolve("hazelcast.yaml"),
+                    HazelcastYaml.forMembers(List.of(folder.memberAddresses().get(0)))
+                            .replace("port: 5701", "port: ${port.for.clients}")
+                            .replace("hazelcast.logging.type: slf4j", "hazelcast.logging.type: jdk"));
+            Process member = start(folder, 0);
+            try {
+                member.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            } finally {
+                member.destroyForcibly();
+            }
+
+            assertThat(member.waitFor()).isOne();
+            assertThat(Path.of("target", "grid-logs", "stock-member-0.log"))
+                    .content()
+                    .contains("add io.throughline.mapstore.ThroughlineListener to the listeners")
+                    .doesNotContain("Members {size:");
         } finally {
             folder.close();
         }

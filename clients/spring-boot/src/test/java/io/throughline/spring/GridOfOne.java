@@ -72,7 +72,7 @@ final class GridOfOne implements AutoCloseable {
         List<String> members = List.of("127.0.0.1:" + port);
         Files.writeString(
                 folder.resolve("hazelcast.yaml"),
-                HazelcastYaml.forMembers(members, throughlineYaml).replace("port: 5701", "port: " + port));
+                HazelcastYaml.forMembers(members).replace("port: 5701", "port: " + port));
         Files.writeString(folder.resolve("hazelcast-client.yaml"), HazelcastYaml.forClientsOf(members));
         member = run(MemberApplication.class, "--throughline.mode=member", "--throughline.near-cache=near");
     }

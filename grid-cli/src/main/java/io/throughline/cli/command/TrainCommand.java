@@ -113,7 +113,7 @@ final class TrainCommand implements Callable<Integer> {
     }
 
     private static void hazelcastYaml() {
-        Config.loadFromString(HazelcastYaml.forMembers(List.of("127.0.0.1:1"), Path.of("throughline.yaml")));
+        Config.loadFromString(HazelcastYaml.forMembers(List.of("127.0.0.1:1")));
     }
 
     /** Loads every class; what doesn't load, for want of an optional library, isn't needed. */

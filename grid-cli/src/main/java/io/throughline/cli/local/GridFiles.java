@@ -196,7 +196,7 @@ public final class GridFiles {
         if (Files.exists(directory.hazelcastYaml())) {
             followMoves(members);
         } else {
-            String yaml = HazelcastYaml.forMembers(members, directory.throughlineYaml());
+            String yaml = HazelcastYaml.forMembers(members);
             Files.writeString(directory.hazelcastYaml(), isDropIn() ? HazelcastYaml.withoutMaps(yaml) : yaml);
         }
         String notice = SecureFolder.at(directory.config()).mode() == null ? "" : NEEDS_LOGIN;

@@ -104,14 +104,14 @@ class ReadersAcrossMovesTest {
         StepwiseMove.enable(database, config);
 
         folder = Files.createDirectory(config.file().resolveSibling("outdated"));
-        Path yaml = Files.writeString(
+        Files.writeString(
                 folder.resolve("throughline.yaml"),
                 "members: 1\n" + database.yaml().replaceAll("  shard-2:.*", "") + more);
         String member = "127.0.0.1:"
                 + grid.member(0).getCluster().getLocalMember().getAddress().getPort();
         Files.writeString(
                 folder.resolve("hazelcast.yaml"),
-                HazelcastYaml.forMembers(List.of(member), yaml)
+                HazelcastYaml.forMembers(List.of(member))
                         .replaceFirst(
                                 "cluster-name:.*",
                                 "cluster-name: " + grid.member(0).getConfig().getClusterName()));

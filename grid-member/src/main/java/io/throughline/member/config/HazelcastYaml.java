@@ -25,9 +25,6 @@ public final class HazelcastYaml {
 
     private static final List<String> MEMBER_LIST = List.of("hazelcast", "network", "join", "tcp-ip", "member-list");
     private static final List<String> CLUSTER_MEMBERS = List.of("hazelcast-client", "network", "cluster-members");
-    /** The other sample maps are aliases of this one. */
-    private static final List<String> THROUGHLINE_YAML =
-            List.of("hazelcast", "map", "kv", "map-store", "properties", "throughline.config");
 
     private static final Pattern SAMPLE_MAPS = Pattern.compile("(?m)^  map:\\n(?:    .*\\n)+");
     private static final Pattern VIOLATION = Pattern.compile("(.+)\\R +instance location: #/(.+)");
@@ -38,18 +35,7 @@ public final class HazelcastYaml {
      * This project's config/hazelcast.yaml for these members.
      *
      * @param members {@code host:port} of each
-     * @param throughlineYaml for those who read the file without grid-member
      */
-    public static String forMembers(List<String> members, Path throughlineYaml) {
-        return shipped("hazelcast.yaml")
-                .with(MEMBER_LIST, items(members))
-                .with(
-                        THROUGHLINE_YAML,
-                        YamlText.quoted(throughlineYaml.toAbsolutePath().toString()))
-                .yaml();
-    }
-
-    /** For a folder that is copied to every member: grid-member looks for throughline.yaml beside this file. */
     public static String forMembers(List<String> members) {
         return shipped("hazelcast.yaml").with(MEMBER_LIST, items(members)).yaml();
     }

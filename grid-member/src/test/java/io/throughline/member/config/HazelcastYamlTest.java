@@ -86,13 +86,6 @@ class HazelcastYamlTest {
     }
 
     @Test
-    void a_stock_member_finds_throughline_yaml_by_the_written_path() throws IOException {
-        assertThat(shipped().getMapConfig("kv").getMapStoreConfig().getProperty("throughline.config"))
-                .isEqualTo(
-                        directory.resolve("throughline.yaml").toAbsolutePath().toString());
-    }
-
-    @Test
     void the_shipped_client_knows_the_members_it_was_written_for() {
         byte[] yaml = HazelcastYaml.forClientsOf(MEMBERS).getBytes(StandardCharsets.UTF_8);
         ClientConfig config = new YamlClientConfigBuilder(new ByteArrayInputStream(yaml)).build();
@@ -104,7 +97,7 @@ class HazelcastYamlTest {
 
     @Test
     void a_members_own_settings_stand_over_the_file() throws IOException {
-        write(HazelcastYaml.forMembers(MEMBERS, directory.resolve("throughline.yaml")));
+        write(HazelcastYaml.forMembers(MEMBERS));
 
         Config config = HazelcastYaml.load(
                 new MemberSettings(directory, "m", "127.0.0.2", 6005, List.of("127.0.0.2:6005"), "127.0.0.1", 0, null));
@@ -153,7 +146,7 @@ class HazelcastYamlTest {
     }
 
     private Config shipped() throws IOException {
-        write(HazelcastYaml.forMembers(MEMBERS, directory.resolve("throughline.yaml")));
+        write(HazelcastYaml.forMembers(MEMBERS));
         return HazelcastYaml.load(settings());
     }
 

@@ -85,7 +85,7 @@ public final class MemberStores implements AutoCloseable {
         this.config = tables.config();
         MemberInternals member = MemberInternals.of(hazelcast);
         List<ShardPool> pools = connected.pools();
-        // These four may refuse the start, so they come before the core starts its threads.
+        // These two may refuse the start, so they come before the core starts its threads.
         Transport transport = config.security() == null ? null : Transport.of(member, config.file());
         Feature objects = StoredObjects.open(member, config, pools, routes.placement());
         Patches patches = new Patches(member, config);

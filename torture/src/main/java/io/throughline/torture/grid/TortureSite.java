@@ -98,7 +98,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
     }
 
     private void writeHazelcastYaml(List<String> addresses, String networkSettings) {
-        String yaml = HazelcastYaml.forMembers(addresses, directory.throughlineYaml())
+        String yaml = HazelcastYaml.forMembers(addresses)
                 .replaceFirst("(?<=hazelcast.partition.count: )\\d+", Integer.toString(KeyGroups.PARTITIONS))
                 .replace("\n  network:\n", "\n" + SHORT_SESSIONS + "  network:\n" + networkSettings)
                 .replace(

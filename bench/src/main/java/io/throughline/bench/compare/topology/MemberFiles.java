@@ -3,7 +3,6 @@ package io.throughline.bench.compare.topology;
 import io.throughline.bench.compare.peers.Peer;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.member.config.HazelcastYaml;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,9 +25,9 @@ final class MemberFiles {
     private MemberFiles() {}
 
     /** Returns the shipped hazelcast.yaml for this number of partitions. */
-    static String hazelcastYaml(List<String> members, Path throughlineYaml, int partitions) {
+    static String hazelcastYaml(List<String> members, int partitions) {
         return PER_PARTITION
-                .matcher(HazelcastYaml.forMembers(members, throughlineYaml))
+                .matcher(HazelcastYaml.forMembers(members))
                 .replaceAll("$1" + partitions);
     }
 

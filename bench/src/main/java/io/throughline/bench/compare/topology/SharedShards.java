@@ -96,7 +96,7 @@ public final class SharedShards implements AutoCloseable {
                 peer.hasOwnDatabase()
                         ? MemberFiles.inOwnDatabase(peer, settings)
                         : Files.readString(throughlineYaml()));
-        String shipped = MemberFiles.hazelcastYaml(members, yaml, partitions());
+        String shipped = MemberFiles.hazelcastYaml(members, partitions());
         Files.writeString(
                 folder.resolve("hazelcast.yaml"), detectsFailures ? shipped : MemberFiles.bearingPauses(shipped));
         if (peer.hasOwnDatabase()) {

@@ -45,7 +45,7 @@ final class PeerConfigTest {
     }
 
     private Config configured(Peer peer) {
-        String yaml = HazelcastYaml.forMembers(List.of("127.0.0.1:5701"), throughlineYaml);
+        String yaml = HazelcastYaml.forMembers(List.of("127.0.0.1:5701"));
         Config config = new YamlConfigBuilder(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).build();
         GridConfig grid = new GridConfigReader().read(throughlineYaml);
         new PeerConfig(peer, grid, 5).applyTo(config);

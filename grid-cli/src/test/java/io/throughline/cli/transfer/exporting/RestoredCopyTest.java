@@ -120,7 +120,7 @@ class RestoredCopyTest {
         int port = member.getCluster().getLocalMember().getAddress().getPort();
         Files.writeString(
                 folder.resolve("hazelcast.yaml"),
-                HazelcastYaml.forMembers(List.of("127.0.0.1:" + port), yaml)
+                HazelcastYaml.forMembers(List.of("127.0.0.1:" + port))
                         .replaceFirst("cluster-name:.*", "cluster-name: " + cluster));
         fill();
         pauseAtPresent();
