@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /**
  * Knows the partitions in which a store may be a second run, whose failure must not be called refused. Hazelcast repeats what was under way
- * when a partition moved, at its new owner, or at the old one if it stayed after all. {@code AtMostOnce} prevents that after the store, and this
- * class keeps a failure truthful wherever that correction does not reach. Thread-safe.
+ * when a partition moved, at its new owner, or at the old one if it stayed after all. {@code AtMostOnce} prevents that after the store, but a
+ * stock client with {@code redo-operation} still sends its writes again. Thread-safe.
  */
 public final class MigrationRetries {
 

@@ -56,8 +56,8 @@ public final class NearCopies {
     }
 
     /**
-     * Returns null unless the application has opted in. A client does that with a label, because earlier releases promised that the
-     * resilient map skips any Near Cache. They refused one on a member.
+     * Returns null unless the application has opted in. A client does that with a label, because the resilient map otherwise
+     * skips any Near Cache.
      *
      * @param overlay for how long the caller reads a key from its shard after it has written it there
      * @throws GridConfigException if the Near Cache's settings are not supported

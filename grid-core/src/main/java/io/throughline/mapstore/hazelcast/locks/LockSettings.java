@@ -44,7 +44,7 @@ public final class LockSettings {
         for (Member member : members) {
             if (!member.isLiteMember() && member.getAttribute(SESSION_SECONDS) == null) {
                 throw new UnsupportedOperationException("[REFUSED MAP_UNDECLARED] The member " + member.getAddress()
-                        + " does not store locks and counters. Every member needs Throughline 0.5.0 or later. Add this line"
+                        + " does not store locks and counters. Add this line"
                         + " below 'maps:' in throughline.yaml, and restart them: " + LocksMap.DECLARATION);
             }
         }
