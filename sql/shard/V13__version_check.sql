@@ -9,7 +9,7 @@ BEGIN
     IF current_setting('application_name') ~ '^throughline (start|client|migration)( - |$)'
         AND current_setting('throughline.follows_routes', true) IS DISTINCT FROM 'on'
     THEN
-        RAISE EXCEPTION USING ERRCODE = 'TL002', MESSAGE = 'Throughline 0.2.0 or earlier cannot use this grid. '
+        RAISE EXCEPTION USING ERRCODE = 'TL003', MESSAGE = 'Throughline 0.2.0 or earlier cannot use this grid. '
             'Stop everything, migrate, and start the new version (CHANGELOG.md, "Upgrading from 0.5.0 or earlier")';
     END IF;
     RETURN true;
@@ -34,7 +34,7 @@ DECLARE
             WHERE NOT fenced AND address <> '' AND fenced_by IS NULL AND seen_at > now() - interval '10 seconds') AS old (program));
 BEGIN
     IF running IS NOT NULL THEN
-        RAISE EXCEPTION USING ERRCODE = 'TL002', MESSAGE = format('Throughline 0.2.0 or earlier still uses this shard (%s). '
+        RAISE EXCEPTION USING ERRCODE = 'TL003', MESSAGE = format('Throughline 0.2.0 or earlier still uses this shard (%s). '
             'Stop everything, migrate, and start the new version (CHANGELOG.md, "Upgrading from 0.5.0 or earlier")', running);
     END IF;
 END

@@ -155,7 +155,7 @@ final class SchemaHistory {
         String wayOut = switch (stateOf(cause)) {
             case "55P03" ->
                 ". Another session, such as pg_dump, has locked a table there; start again when it has ended";
-            case "TL002" -> ""; // The check of versions names its own way out.
+            case "TL003" -> ""; // The check of versions names its own way out.
             default -> ". That role must own the database, and role " + memberRole + " must exist";
         };
         return new StartRefusedException(
