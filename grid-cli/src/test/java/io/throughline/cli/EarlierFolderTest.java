@@ -54,7 +54,8 @@ class EarlierFolderTest {
                 EarlierRelease.VERSION_0_6_0.checkOut(temporary.resolve("checkout")),
                 EarlierRelease.VERSION_0_6_0.classPath());
         Path password = Files.writeString(
-                Files.createTempFile(temporary, "shop", ".password"), UUID.randomUUID().toString());
+                Files.createTempFile(temporary, "shop", ".password"),
+                UUID.randomUUID().toString());
         Files.createDirectories(directory.config());
         Files.writeString(directory.throughlineYaml(), SETTINGS);
         launch(earlier, "up --detach --secure --members 1 --shards 1");

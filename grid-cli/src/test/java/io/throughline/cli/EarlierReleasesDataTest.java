@@ -20,6 +20,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryEvictedListener;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
@@ -28,10 +29,13 @@ import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.client.direct.DirectGrid;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.mapstore.CompositeKey;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.LocksMap;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.statement.Receipts;
 import io.throughline.member.MemberCommand;
 import io.throughline.tls.GridTls;
@@ -58,6 +62,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,10 +112,23 @@ class EarlierReleasesDataTest {
 
     private void open(Path stored) throws IOException, SQLException {
         restore(stored);
+        assertNothingStartsBeforeTheMigration();
         assertThat(MemberCommand.commandLine()
                         .execute("migrate", "--config=" + directory.config(), "--password-file=" + ownersPassword()))
                 .isZero();
         startMember();
+    }
+
+    private void assertNothingStartsBeforeTheMigration() {
+        Path file = directory.throughlineYaml();
+        ThrowingCallable newMember = () -> Throughline.open(file).close();
+        ThrowingCallable resilientClient =
+                () -> DirectGrid.open(new GridConfigReader().read(file), new SimpleMeterRegistry())
+                        .close();
+        assertThat(List.of(newMember, resilientClient))
+                .allSatisfy(start -> assertThatThrownBy(start)
+                        .isInstanceOf(StartRefusedException.class)
+                        .hasMessageContainingAll("is older than this program", "Run grid-member migrate"));
     }
 
     private Path ownersPassword() {
