@@ -26,9 +26,7 @@ final class MemberFiles {
 
     /** Returns the shipped hazelcast.yaml for this number of partitions. */
     static String hazelcastYaml(List<String> members, int partitions) {
-        return PER_PARTITION
-                .matcher(HazelcastYaml.forMembers(members))
-                .replaceAll("$1" + partitions);
+        return PER_PARTITION.matcher(HazelcastYaml.forMembers(members)).replaceAll("$1" + partitions);
     }
 
     /** Gives a hazelcast.yaml a failure detection that bears the pauses between turns. */

@@ -10,8 +10,7 @@ class MemberFilesTest {
 
     @Test
     void members_and_clients_each_get_one_timeout_that_bears_the_pauses() {
-        String yaml = MemberFiles.bearingPauses(
-                MemberFiles.hazelcastYaml(List.of("127.0.0.1:5701"), 271));
+        String yaml = MemberFiles.bearingPauses(MemberFiles.hazelcastYaml(List.of("127.0.0.1:5701"), 271));
 
         long seconds = Peer.LONGEST_PAUSE.toSeconds();
         assertThat(yaml.lines().map(String::strip).filter(line -> line.matches("hazelcast.*max.no.heartbeat.*")))
