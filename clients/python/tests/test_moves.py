@@ -66,6 +66,14 @@ def test_a_session_that_a_proxy_has_renamed_is_not_taken_for_an_earlier_release(
     assert database.sql[SOURCE].execute(f"SELECT DISTINCT application_name {SESSIONS}").fetchall() == [("proxy",)]
 
 
+def test_the_start_waits_for_shards_that_have_no_tables_yet(connect, database):
+    for sql in database.sql.values():
+        sql.execute("DROP SCHEMA throughline CASCADE")
+
+    with pytest.raises(throughline.SettingsError, match="has said within 1 s"):
+        connect(connections={"start-timeout": "1s"})
+
+
 def test_a_shard_that_lacks_a_schema_migration_is_refused_until_it_has_it(connect, database):
     refusal = "shard-1: its schema throughline is missing, or is older than this program. Run grid-member migrate"
     kv = connect("1100ms", connections={"socket-timeout": "1s"}).map("kv")

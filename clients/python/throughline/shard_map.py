@@ -53,9 +53,10 @@ def _ask(settings: Settings, shard: str) -> Placement:
     with connection:
         refuse_unless_session(connection, conninfo(settings, at))
         set_up(connection)
+        # This comes first, so that the start waits for a shard on which the first member has yet to make the tables.
+        partitions = {name: owned for name, owned in connection.execute(statements.SHARD_MAP) if name != _PLAIN_NOTICE}
         require_current_schema(connection, shard)
         refuse_other_formats(connection, settings)
-        partitions = {name: owned for name, owned in connection.execute(statements.SHARD_MAP) if name != _PLAIN_NOTICE}
         routes = read_routes(connection)
     if routes is None:
         return _fixed(settings, partitions)
