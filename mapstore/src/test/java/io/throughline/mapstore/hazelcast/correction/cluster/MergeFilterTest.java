@@ -36,7 +36,7 @@ class MergeFilterTest {
             assertThatThrownBy(namesake::join)
                     .isInstanceOf(StartRefusedException.class)
                     .hasMessageContaining("its shards are those of grid " + gridId(theirs))
-                    .hasMessageContaining("this cluster's those of grid " + gridId(ours));
+                    .hasMessageContaining("and not of grid " + gridId(ours));
 
             assertWrites(grid);
         }
