@@ -55,9 +55,6 @@ class Members:
     def evict_partition_of(self, key: str) -> "CacheFuture[Any]":
         return self.evict_many("partition", [key[0]])
 
-    def evicts_only_keys(self, member: str) -> bool:
-        return not self.are_new
-
     def evict_many(self, member: str, keys: list[str]) -> "CacheFuture[Any]":
         self.calls.append((member, keys, CacheFuture()))
         return self.calls[-1][2]
@@ -232,17 +229,16 @@ def test_what_is_beyond_a_members_bound_stays_in_the_overlay_until_a_later_evict
     assert told.members.under_way == [] and "a later" not in told.overlay and "a0" in told.overlay
 
 
-def test_a_partition_follows_its_owner_and_an_earlier_member_causes_a_warning(told: Told, caplog: pytest.LogCaptureFixture):
-    told.members.are_new = False
+def test_a_partition_follows_its_owner(told: Told):
     told.of("a")
     told.members.calls.clear()
     told.sweep_after(30)
     told.members.moved["a"] = "b"
     told.sweep_after(0.2)
     told.members.answer()
-    assert not caplog.text
+    assert told.members.under_way == [("partition", ["a"])]
     told.members.answer()
-    assert "cannot evict whole partitions" in caplog.text
+    assert told.members.under_way == []
 
 
 def test_closing_waits_until_members_have_dropped_the_keys_that_found_no_room(

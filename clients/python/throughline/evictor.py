@@ -27,7 +27,6 @@ from throughline.rows import Key
 MOST_KEYS = 1024
 
 _ATTRIBUTE = "throughline.member-evictions"
-_PARTITIONS_ATTRIBUTE = "throughline.partition-evictions"
 _REQUEST = 0x740200
 
 
@@ -67,7 +66,7 @@ class Evictor:
         return bool(self._context.connection_manager.active_connections)
 
     def takes_many(self, member: UUID | None) -> bool:
-        """A stock member does not, nor does one without the speed-up member-evictions. No member forwards the message to another."""
+        """A member without the speed-up member-evictions does not. No member forwards the message to another."""
         if member is None or self._context.connection_manager.get_connection(member) is None:
             return False
         known = self._context.cluster_service.get_member(member)
@@ -82,11 +81,6 @@ class Evictor:
 
     def evict_partition_of(self, key: Data) -> Future[None]:
         return drop_copy(self._proxy, key, whole_partition=True)
-
-    def evicts_only_keys(self, member: UUID) -> bool:
-        """Tells whether the member is known to drop only the one key for `evict_partition_of`."""
-        known = self._context.cluster_service.get_member(member)
-        return known is not None and _PARTITIONS_ATTRIBUTE not in known.attributes
 
     def evict_many(self, member: UUID | None, keys: Sequence[Data]) -> Future[Sequence[int]]:
         """The call is bound to the member's connection, so Hazelcast neither repeats it nor sends it elsewhere."""

@@ -115,8 +115,6 @@ class PartitionEvictions:
             self._overlay.release_partition(call.partition)
         if error is not None:
             self.report_loss(DENIED)
-        elif self._evictor.evicts_only_keys(call.owner):
-            self.report_loss("a member that fell behind cannot evict whole partitions")
 
     def close(self) -> None:
         """Sends what is due, waits for no answer, and warns if any is missing."""
