@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -207,14 +208,16 @@ class ShardWriterTest {
                 String text = (String) (sql == null ? arguments : sql)[0];
                 executed.add(text);
                 whenExecuted.accept(text);
-                return method.getName().equals("execute") ? true : rows(text.startsWith("SELECT epoch"));
+                boolean hasRow = text.startsWith("SELECT epoch") || text.startsWith("SELECT has_table_privilege");
+                return method.getName().equals("execute") ? true : rows(hasRow);
             });
         });
     }
 
-    private static ResultSet rows(boolean some) {
+    private static ResultSet rows(boolean hasRow) {
+        AtomicBoolean unread = new AtomicBoolean(hasRow);
         return stub(ResultSet.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "next" -> some;
+            case "next" -> unread.getAndSet(false);
             case "getLong" -> 0L;
             case "getBoolean" -> false;
             default -> null;
