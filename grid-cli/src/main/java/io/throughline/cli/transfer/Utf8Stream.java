@@ -45,7 +45,8 @@ public final class Utf8Stream {
         Charset charset = named != null ? named : Charsets.toCharset(marked.getBOMCharsetName(), UTF_8);
         InputStream utf8 = new BufferedInputStream(charset.equals(UTF_8) ? marked : converted(marked, charset));
         utf8.mark(2);
-        if (utf8.read() == 0 || utf8.read() == 0) {
+        int first = utf8.read();
+        if (first == 0 || utf8.read() == 0) {
             throw new UnreadableContent(
                     "the file is not " + charset + " text, because it begins with a zero byte. If it is"
                             + " UTF-16 without a byte order mark, pass --encoding UTF-16LE or --encoding UTF-16BE");
