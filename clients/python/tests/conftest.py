@@ -38,8 +38,10 @@ def shards(grid: GridUnderTest, client: HazelcastClient) -> Iterator[Shards]:
         yield shards
 
 
-@pytest.fixture(scope="session")
-def counts(grid: GridUnderTest) -> Counts:
+@pytest.fixture
+def counts(grid: GridUnderTest, shards: Shards) -> Counts:
+    """An earlier test may have left a row that expires, such as a lock's session. The members' purge of it would be counted too."""
+    shards.delete_expiring_rows()
     return Counts(grid.metrics_urls)
 
 

@@ -103,6 +103,13 @@ class Shards:
         query = sql.SQL("SELECT count(*) FROM {}").format(sql.Identifier(map_name, "entries"))
         return sum(connection.execute(query).fetchone()[0] for connection in self._primaries.values())
 
+    def delete_expiring_rows(self) -> None:
+        tables = """SELECT oid::regclass::text FROM pg_class JOIN pg_attribute ON attrelid = oid
+            WHERE relname = 'entries' AND attname = 'expires_at'"""
+        for connection in self._primaries.values():
+            for (table,) in connection.execute(tables).fetchall():
+                connection.execute(f"DELETE FROM {table} WHERE expires_at IS NOT NULL")
+
     def overwrite(self, map_name: str, key: str, value: str) -> None:
         """Changes a row behind the grid's back, so that a refill can be told from what was in memory."""
         query = sql.SQL("UPDATE {} SET value = %s WHERE key = %s").format(sql.Identifier(map_name, "entries"))
