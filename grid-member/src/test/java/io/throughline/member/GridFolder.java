@@ -71,18 +71,18 @@ record GridFolder(Path path, List<Integer> memberPorts) {
      * start together one would wait for the other's migration, 2 to 4 s of a start (measured on two cores).
      */
     void endMigrations(Path directory) {
-        removeFrom(directory.resolve("throughline.yaml"), "(?s)migration:.*?(?=shards:)");
+        replaceIn(directory.resolve("throughline.yaml"), "(?s)migration:.*?(?=shards:)", "");
     }
 
     /** Keeps only the first three maps, so that other tests may append maps of their own, and use undeclared ones. */
     void keepOnlyTheSimpleMaps() {
-        removeFrom(configDirectory().resolve("throughline.yaml"), "(?s)  codes:.*");
-        removeFrom(configDirectory().resolve("throughline.yaml"), "undeclared-maps: refuse\n");
+        replaceIn(configDirectory().resolve("throughline.yaml"), "(?s)  codes:.*", "");
+        replaceIn(configDirectory().resolve("throughline.yaml"), "undeclared-maps: refuse", "undeclared-maps: memory");
     }
 
-    private static void removeFrom(Path file, String pattern) {
+    private static void replaceIn(Path file, String pattern, String replacement) {
         try {
-            Files.writeString(file, Files.readString(file).replaceFirst(pattern, ""));
+            Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts what rows take from resilient clients
  * @param fallback what resilient clients do by themselves
  * @param maps the maps that are declared by name, in the file's order; names and schemas are unique
- * @param undeclaredMaps null where the file doesn't say, as none did that is older than the choice: such maps stay in memory
- *     then, and are reported
+ * @param undeclaredMaps what becomes of a map that the file neither declares nor excludes
  * @param console what members show to whoever reaches their health port
  * @param durability who keeps a second copy of a shard's data
  * @param switchedOff the speed-ups that members do not install
@@ -51,7 +50,7 @@ public record GridConfig(
         AttemptsConfig attempts,
         FallbackConfig fallback,
         List<GridMapConfig> maps,
-        @Nullable UndeclaredMaps undeclaredMaps,
+        UndeclaredMaps undeclaredMaps,
         ConsoleConfig console,
         Durability durability,
         Set<Patch> switchedOff,
@@ -205,7 +204,7 @@ public record GridConfig(
                 .orElseGet(() -> MapDeclaration.missing(map, this));
     }
 
-    /** Tells whether any map has {@code whole-map-calls: stored}. */
+    /** Tells whether any map {@linkplain GridMapConfig#isScanned is scanned}. */
     public boolean hasScannedMaps() {
         return tables().stream().anyMatch(GridMapConfig::isScanned);
     }

@@ -54,7 +54,7 @@ public record GridMapConfig(
                 InitialLoad.NONE,
                 KeyFormat.TEXT,
                 null,
-                WholeMapCalls.MEMORY,
+                WholeMapCalls.UNSTATED,
                 EntryTtl.MEMORY,
                 null,
                 OutsideWrites.AFTER_TTL,
@@ -119,9 +119,9 @@ public record GridMapConfig(
         return userTable != null && userTable.recordType() != null;
     }
 
-    /** Returns whether the calls on the whole map read its rows. */
+    /** Returns whether {@code size}, queries and iterators see the rows. */
     public boolean isScanned() {
-        return wholeMapCalls == WholeMapCalls.STORED;
+        return wholeMapCalls == WholeMapCalls.STORED || wholeMapCalls == WholeMapCalls.UNSTATED;
     }
 
     /** Returns whether an entry's own time to live is stored with its row. */

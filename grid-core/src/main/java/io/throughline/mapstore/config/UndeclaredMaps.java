@@ -1,6 +1,6 @@
 package io.throughline.mapstore.config;
 
-/** What becomes of a map that neither throughline.yaml nor hazelcast.yaml names: a misspelt one, most often. */
+/** What becomes of a map that throughline.yaml neither declares nor excludes: a misspelt one, most often. */
 public enum UndeclaredMaps {
     /** Whatever would read or write an entry of it is refused. */
     REFUSE,

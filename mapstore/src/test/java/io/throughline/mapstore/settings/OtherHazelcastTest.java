@@ -143,7 +143,7 @@ class OtherHazelcastTest {
                         + database.yaml(database.hosts()));
         Files.writeString(
                 settings.resolveSibling(ChangedHazelcastMembers.STORED_CALLS),
-                "whole-map-calls: stored\n" + Files.readString(settings));
+                Files.readString(settings).replace("whole-map-calls: memory", "whole-map-calls: stored"));
         Run run = java(
                 Objects.requireNonNull(hazelcast.jar().getParent()),
                 classPathWith(hazelcast.jar()),

@@ -6,13 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.ReadOnly;
+import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import java.io.Serializable;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -24,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code undeclared-maps: refuse}. */
+/** What a grid refuses whose file has neither {@code undeclared-maps} nor {@code whole-map-calls}. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RefusedMapsTest {
@@ -37,7 +44,7 @@ class RefusedMapsTest {
         grid = EmbeddedGrid.start(
                 database,
                 2,
-                yaml -> "undeclared-maps: refuse\n" + yaml + "  orders@eu: {value-format: text, schema: orders_eu}\n");
+                yaml -> GridDatabase.DEFAULTS + yaml + "  orders@eu: {value-format: text, schema: orders_eu}\n");
         client = grid.newClient();
     }
 
@@ -117,6 +124,51 @@ class RefusedMapsTest {
         IMap<String, String> own = grid.member(0).getMap("__mc.anything");
         own.set("k", "v");
         assertThat(own.get("k")).isEqualTo("v");
+    }
+
+    /** Hazelcast sends only a named class to the members. It applies a lambda to each entry in the caller. */
+    private record Look() implements BiConsumer<String, String>, Serializable {
+        @Override
+        public void accept(String key, String value) {
+            assertThat(value).isIn("1", "2");
+        }
+    }
+
+    private record Three() implements BiFunction<String, String, String>, Serializable {
+        @Override
+        public String apply(String key, String value) {
+            return "3";
+        }
+    }
+
+    @Test
+    void calls_on_a_whole_map_read_the_rows_and_change_none() {
+        IMap<String, String> kv = grid.kv();
+        kv.putAll(Map.of("a", "1", "b", "2"));
+        kv.evictAll();
+
+        for (IMap<String, String> map : List.of(kv, client.<String, String>getMap("kv"))) {
+            assertThat(map.size()).isEqualTo(2);
+            assertThat(map.keySet(Predicates.equal("this", "2"))).containsExactly("b");
+            assertThat(map.iterator()).toIterable().hasSize(2);
+            assertThat(map.executeOnEntries((EntryProcessor<String, String, String> & ReadOnly) Map.Entry::getValue))
+                    .isEqualTo(Map.of("a", "1", "b", "2"));
+            map.forEach(new Look());
+
+            for (Runnable call : List.<Runnable>of(
+                    map::clear,
+                    () -> map.removeAll(Predicates.alwaysTrue()),
+                    () -> map.replaceAll(new Three()),
+                    () -> map.executeOnEntries(entry -> entry.setValue("3")))) {
+                assertThatThrownBy(call::run)
+                        .hasMessageContainingAll("[REFUSED WHOLE_MAP_REFUSED]", "'whole-map-calls: stored'");
+            }
+            assertThatThrownBy(() -> map.executeOnEntries(
+                            (EntryProcessor<String, String, String> & ReadOnly) entry -> entry.setValue("3")))
+                    .isInstanceOf(UnsupportedOperationException.class);
+        }
+        kv.evictAll();
+        assertThat(kv.getAll(Set.of("a", "b"))).isEqualTo(Map.of("a", "1", "b", "2"));
     }
 
     /** As when the choice is made in a grid that runs, one member after the other. */

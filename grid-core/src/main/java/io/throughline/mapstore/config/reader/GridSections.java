@@ -45,7 +45,7 @@ final class GridSections {
             checkEachShardHasPartitions(partitions, shards.size());
         }
         LimitsReader limits = new LimitsReader(root, folder);
-        UndeclaredMaps undeclaredMaps = root.find(Keys.UNDECLARED_MAPS).orElse(null);
+        UndeclaredMaps undeclaredMaps = root.get(Keys.UNDECLARED_MAPS);
         MapsReader.Maps maps = new MapsReader(
                         root,
                         limits.readFrom(),

@@ -42,7 +42,7 @@ sealed interface Key {
 
     record Text(String name, @Nullable String fallback, Form form, String meaning) implements Key {}
 
-    /** One of an enum's names, in lower case and with dashes. */
+    /** One of an enum's names, in lower case and with dashes. A constant {@code UNSTATED} stands for the key's absence, and has no word. */
     record Choice<E extends Enum<E>>(
             String name, Class<E> type, @Nullable E fallback, String meaning) implements Key {
 
@@ -55,7 +55,10 @@ sealed interface Key {
         }
 
         List<String> words() {
-            return Arrays.stream(type.getEnumConstants()).map(Choice::word).toList();
+            return Arrays.stream(type.getEnumConstants())
+                    .filter(constant -> !constant.name().equals("UNSTATED"))
+                    .map(Choice::word)
+                    .toList();
         }
 
         Form form() {
@@ -63,7 +66,7 @@ sealed interface Key {
         }
 
         E constant(String word) {
-            return type.getEnumConstants()[words().indexOf(word)];
+            return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
         }
     }
 

@@ -251,15 +251,15 @@ final class Keys {
 
     static final Choice<UndeclaredMaps> UNDECLARED_MAPS = ROOT.add(new Choice<>(
             "undeclared-maps",
-            UndeclaredMaps.class,
-            null,
+            UndeclaredMaps.REFUSE,
             "What happens to [maps that nobody declared](#maps-that-nobody-declared): their calls fail, they stay in memory,"
                     + " or they are written through."));
     static final Choice<WholeMapCalls> WHOLE_MAP_CALLS = ROOT.add(new Choice<>(
             "whole-map-calls",
-            WholeMapCalls.MEMORY,
-            "What [`size`, queries, iterators and `clear`](../guides/whole-maps.md) see. The shipped file and new grids"
-                    + " say `stored`."));
+            WholeMapCalls.class,
+            null,
+            "What [`size`, queries, iterators and `clear`](../guides/whole-maps.md) see. Without this key, calls that only read see"
+                    + " the rows, and the others are refused. The shipped file and new grids say `stored`."));
     static final Choice<EntryTtl> ENTRY_TTL = ROOT.add(
             new Choice<>(
                     "entry-ttl",
@@ -273,9 +273,9 @@ final class Keys {
 
     static final Flag MANAGEMENT_CENTER_WRITES = ROOT.add(new Flag(
             "management-center-writes",
-            true,
+            false,
             "Whether [Management Center](../operations/monitoring.md#clear-data-and-other-writes) may change or delete rows, as its"
-                    + " *Clear Data* does. The shipped file and new grids say `false`."));
+                    + " *Clear Data* does."));
 
     private static final Block MAP = new Block("map", "");
     static final Named MAPS = ROOT.add(
@@ -386,7 +386,7 @@ final class Keys {
                     "excluded-maps",
                     "names and patterns",
                     "write a list such as [sessions, \"tmp-*\"], or leave the key out",
-                    "Maps that [no pattern takes](../guides/clients.md#maps-by-pattern), and that `undeclared-maps: store` leaves alone."));
+                    "Maps that stay in memory only. [No pattern takes them](../guides/clients.md#maps-by-pattern), and `undeclared-maps` leaves them alone."));
 
     static final Block CONSOLE =
             ROOT.add(new Block("console", "The console that each member serves on its health port."));

@@ -38,7 +38,7 @@ final class MapsReader {
         this.shards = shards;
         this.root = root;
         this.readFrom = readFrom;
-        this.wholeMapCalls = root.get(Keys.WHOLE_MAP_CALLS);
+        this.wholeMapCalls = root.find(Keys.WHOLE_MAP_CALLS).orElse(WholeMapCalls.UNSTATED);
         this.entryTtl = root.get(Keys.ENTRY_TTL);
         this.semantics = root.get(Keys.SEMANTICS);
     }

@@ -93,7 +93,7 @@ class GridConfigReaderTest {
                         new FallbackConfig(
                                 Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 5_000),
                         List.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
-                        null,
+                        UndeclaredMaps.REFUSE,
                         ConsoleConfig.DEFAULT,
                         Durability.STANDBYS,
                         Set.of(),
@@ -101,7 +101,7 @@ class GridConfigReaderTest {
                         MapPatterns.NONE,
                         null,
                         false,
-                        true));
+                        false));
     }
 
     @Test
@@ -171,7 +171,7 @@ class GridConfigReaderTest {
                                         InitialLoad.RECENT,
                                         KeyFormat.TEXT,
                                         null,
-                                        WholeMapCalls.MEMORY,
+                                        WholeMapCalls.UNSTATED,
                                         EntryTtl.MEMORY,
                                         null,
                                         OutsideWrites.AFTER_TTL,
@@ -187,7 +187,7 @@ class GridConfigReaderTest {
                                         InitialLoad.NONE,
                                         KeyFormat.TEXT,
                                         null,
-                                        WholeMapCalls.MEMORY,
+                                        WholeMapCalls.UNSTATED,
                                         EntryTtl.MEMORY,
                                         null,
                                         OutsideWrites.AFTER_TTL,
@@ -201,7 +201,7 @@ class GridConfigReaderTest {
                         MapPatterns.NONE,
                         null,
                         false,
-                        true));
+                        false));
     }
 
     @Test

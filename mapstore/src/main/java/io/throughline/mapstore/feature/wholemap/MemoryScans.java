@@ -45,7 +45,7 @@ final class MemoryScans {
                 ErrorCode.WHOLE_MAP_REFUSED,
                 "Jet and Hazelcast's SQL cannot scan the stored map " + name
                         + " or its indexes, because they would find only the entries in memory. Read it by key"
-                        + (map.wholeMapCalls() == WholeMapCalls.STORED
+                        + (map.isScanned()
                                 ? ", with the map's own queries or iterator, or with Jet's Sources.remoteMap. "
                                 : ", or query PostgreSQL. ")
                         + (map.isPlain()

@@ -172,6 +172,11 @@ public final class StoredCalls implements Feature {
         return config.map(name).filter(GridMapConfig::isPlain).isPresent();
     }
 
+    /** Returns whether {@code size}, queries and iterators see the rows of a map. */
+    boolean seesRows(String name) {
+        return config.map(name).filter(GridMapConfig::isScanned).isPresent();
+    }
+
     /**
      * Deletes the rows of a plain map. Only the member that receives an application's {@code destroy} calls this, before it tells the others.
      * Hazelcast's own steps never delete, because they run on every member, may come late, and only log their failures.

@@ -3,9 +3,11 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.OperationTimeoutException;
+import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.KeyValueConsumingEntryProcessor;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.ClearOperationFactory;
@@ -19,7 +21,9 @@ import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
@@ -72,6 +76,11 @@ final class StoredWrites {
 
     /** Returns the processor's results that are not null. */
     List<Map.Entry<Data, Data>> execute(EntryProcessor processor, Search asked) {
+        // Hazelcast fails a ReadOnly processor that changes an entry. The other one serves forEach, and hands its
+        // function no entry.
+        if (!(processor instanceof ReadOnly || processor instanceof KeyValueConsumingEntryProcessor)) {
+            requireConsent();
+        }
         Search search = new Search(rows.listed(asked.predicate()), asked.partitions(), asked.wantsValues());
         List<Map.Entry<Data, Data>> results = Collections.synchronizedList(new ArrayList<>());
         try (AnswerBudget.Claim claim = budget.open(map)) {
@@ -88,6 +97,7 @@ final class StoredWrites {
 
     /** Runs a processor without results on the group that a partition {@linkplain StoredRows#groupLedBy stands for}. */
     void executeFor(int partition, EntryProcessor processor) {
+        requireConsent();
         Set<Integer> group = rows.groupLedBy(partition);
         if (!group.isEmpty()) {
             begun.set(true); // The client has sent the same call for the other groups.
@@ -112,7 +122,20 @@ final class StoredWrites {
         onAllShards(new ClearKeys.LockedToo(), Search.ofAll(false), answers -> {});
     }
 
+    private void requireConsent() {
+        if (rows.table().config().wholeMapCalls() == WholeMapCalls.UNSTATED) {
+            throw new RefusedException(
+                    ErrorCode.WHOLE_MAP_REFUSED,
+                    "map '" + map
+                            + "' takes no call that could delete or change all of its rows, such as clear, removeAll, replaceAll and"
+                            + " executeOnEntries, because throughline.yaml lacks whole-map-calls. Nothing was changed. To let such calls"
+                            + " work on the rows, add the line 'whole-map-calls: stored', and restart the members one by one.",
+                    null);
+        }
+    }
+
     private long deleteUnlocked(OperationFactory ending, EntryEventType event) {
+        requireConsent();
         AtomicLong cleared = new AtomicLong();
         try {
             onAllShards(new ClearKeys(), Search.ofAll(false), answers -> cleared.addAndGet(answers.size()));

@@ -42,8 +42,7 @@ class ManagementCenterCheckTest {
 
     @Test
     void it_changes_no_row_while_it_reads_and_applications_clear(GridDatabase database) throws IOException {
-        try (EmbeddedGrid grid =
-                EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS + "management-center-writes: false\n")) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS)) {
             HazelcastInstance center = managementCenterOf(grid);
             HazelcastInstance application = grid.newClient();
             for (String name : List.of("kv", "sessions")) {
@@ -106,8 +105,9 @@ class ManagementCenterCheckTest {
     }
 
     @Test
-    void without_the_setting_its_clear_deletes_the_rows(GridDatabase database) {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS)) {
+    void where_the_file_allows_it_its_clear_deletes_the_rows(GridDatabase database) {
+        try (EmbeddedGrid grid =
+                EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS + "management-center-writes: true\n")) {
             grid.kv().set("a", "1");
 
             managementCenterOf(grid).getMap("kv").clear();
