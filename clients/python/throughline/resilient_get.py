@@ -120,5 +120,5 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
         else:
             self._overlay.add(self._key)
         self._values.convert(self, column, lambda value: self.succeed(Reading(value, ServedBy.SHARD)))
-        if self._settings.plain and column is not None and not cache_asked:
+        if self._settings.rows_expire and column is not None and not cache_asked:
             self._cache.report_read(self._key)

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Repeats a direct read of a plain map on the key's member, because only a member lets an entry's idle time begin anew. Nobody waits for
+ * Repeats a direct read of a map whose rows expire on the key's member, because only a member lets an entry's idle time begin anew. Nobody waits for
  * the answer. Thread-safe.
  */
 final class ReadReports {

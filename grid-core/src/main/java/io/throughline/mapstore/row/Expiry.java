@@ -7,7 +7,6 @@ package io.throughline.mapstore.row;
  */
 public record Expiry(Change change, long ttlMillis, long maxIdleMillis) {
 
-    /** Only the rows of plain maps have a max-idle time. */
     public Expiry(Change change, long ttlMillis) {
         this(change, ttlMillis, TimeToLive.NONE);
     }

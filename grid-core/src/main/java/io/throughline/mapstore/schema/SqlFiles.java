@@ -24,7 +24,7 @@ public final class SqlFiles {
         if (table.has(Trait.PLAIN)) {
             return List.of("expiry/column.sql", "expiry/lifetimes.sql", "expiry/plain_writers.sql");
         }
-        return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql") : List.of();
+        return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql", "expiry/own_lifetime.sql") : List.of();
     }
 
     public static String script(String name, Map<String, String> placeholders) {

@@ -144,6 +144,9 @@ final class TableCheck {
 
     private String remedy(String column, String type, GridConfig config) {
         boolean isKey = column.equals("key");
+        if (type.isEmpty() && switchedColumns.contains(column)) {
+            return ". Run grid-member migrate, which adds it";
+        }
         if (!(isKey || column.equals("value")) || type.isEmpty()) {
             return ". Someone has changed the table since its migration; change it back";
         }

@@ -1,9 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
-import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.RowTimes;
-import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
@@ -69,8 +67,7 @@ public record LoadStatement(Table table) {
     Sql withWriter(Sql rows, String condition, WriterStamp stamp, int largest) {
         return Sql.of(
                         "SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes"
-                                + (table.has(Trait.ROW_ENDS) ? ", row.ttl" : "")
-                                + (table.has(Trait.PLAIN) ? ", row.ttl_ms, row.max_idle_ms, row.age\n" : "\n")
+                                + table.reads().timeColumns() + "\n"
                                 + "FROM throughline.writer AS writer LEFT JOIN LATERAL (" + rows.text()
                                 + " OFFSET 0) AS row ON true\n"
                                 + "WHERE writer.member = ?" + condition)
@@ -91,7 +88,7 @@ public record LoadStatement(Table table) {
                 if (sizes.put(key, rows.getInt(5)) != null) {
                     throw table.foundTwice(key);
                 }
-                RowTimes found = table.has(Trait.ROW_ENDS) ? timesOf(rows) : null;
+                RowTimes found = table.has(Trait.ROW_ENDS) ? table.reads().times(rows, 6) : null;
                 if (found != null && !found.isEndless()) {
                     times.put(key, found);
                 }
@@ -102,12 +99,5 @@ public record LoadStatement(Table table) {
             }
         }
         return new Reply(writer, columns, sizes, times);
-    }
-
-    private RowTimes timesOf(ResultSet row) throws SQLException {
-        long left = TimeToLive.ofHazelcast(row.getLong(6));
-        return table.has(Trait.PLAIN)
-                ? new RowTimes(left, new Lifetime(row.getLong(7), row.getLong(8)), row.getLong(9))
-                : new RowTimes(left, Lifetime.ENDLESS, 0);
     }
 }

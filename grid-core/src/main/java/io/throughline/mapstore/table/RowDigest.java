@@ -2,6 +2,7 @@ package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.row.ValueType;
 import java.security.MessageDigest;
@@ -38,11 +39,12 @@ public record RowDigest(String sha256, EntryEnd end) {
     /** Leaves out the keys that are absent. */
     public static Map<Key, RowDigest> read(Connection connection, Table table, List<Key> keys) throws SQLException {
         String bytes = table.valueType().column().asBytes("value");
-        String times = (table.has(Table.Trait.ROW_ENDS) ? ", ttl" : ", 0")
-                + (table.has(Table.Trait.PLAIN) ? ", max_idle_ms, ttl_ms, age" : ", 0, 0, 0");
         Sql sql = table.reads()
                 .withSizes(keys)
-                .between("SELECT key, encode(sha256(" + bytes + "), 'hex')" + times + " FROM (", ") AS row");
+                .between(
+                        "SELECT key, encode(sha256(" + bytes + "), 'hex')"
+                                + table.reads().timeColumns() + " FROM (",
+                        ") AS row");
         // The query returns only the digest of a long key.
         Map<Key, Key> whole = new HashMap<>();
         keys.forEach(key -> whole.put(key, key));
@@ -53,19 +55,23 @@ public record RowDigest(String sha256, EntryEnd end) {
             while (rows.next()) {
                 found.put(
                         Objects.requireNonNull(whole.get(table.keyType().read(rows, 1))),
-                        new RowDigest(rows.getString(2), end(rows, now)));
+                        new RowDigest(
+                                rows.getString(2),
+                                table.has(Table.Trait.ROW_ENDS)
+                                        ? end(table.reads().times(rows, 3), now)
+                                        : EntryEnd.NEVER));
             }
         }
         return found;
     }
 
-    private static EntryEnd end(ResultSet row, Instant now) throws SQLException {
-        long left = TimeToLive.ofHazelcast(row.getLong(3));
-        long maxIdle = row.getLong(4);
-        long ttl = row.getLong(5);
+    private static EntryEnd end(RowTimes times, Instant now) {
+        long left = times.leftMillis();
+        long maxIdle = times.lifetime().maxIdleMillis();
+        long ttl = times.lifetime().ttlMillis();
         return new EntryEnd(
                 left == TimeToLive.NONE ? null : now.plusMillis(left),
                 maxIdle,
-                maxIdle > 0 && ttl > 0 ? now.plusMillis(ttl - row.getLong(6)) : null);
+                maxIdle > 0 && ttl > 0 ? now.plusMillis(ttl - times.ageMillis()) : null);
     }
 }

@@ -10,7 +10,7 @@ import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.Lifetime;
-import io.throughline.mapstore.row.TimeToLive;
+import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.row.ValueType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -49,9 +49,9 @@ public interface Table {
         CONSTRAINTS,
         /** The columns were read from PostgreSQL's catalog, and may have changed since. */
         CHANGING_COLUMNS,
-        /** Each row can have an end, after which its entry is absent. */
+        /** Each row can have a {@link Lifetime} and an end, after which its entry is absent. */
         ROW_ENDS,
-        /** The map has {@code semantics: plain}. Each row also has a {@link Lifetime}, and an application's eviction deletes it. */
+        /** The map has {@code semantics: plain}. Its configured times belong to its rows, an eviction deletes them, and keys may be long. */
         PLAIN,
         /** The triggers of the change feed are on the table. */
         CHANGE_NOTES
@@ -115,9 +115,9 @@ public interface Table {
         throw new UnsupportedOperationException("the rows of " + name() + " hold what was put");
     }
 
-    /** Only a table with {@link Trait#PLAIN} may be asked for this. */
+    /** Only a table with {@link Trait#ROW_ENDS} may be asked for this. */
     default Lifetimes lifetimes() {
-        throw new UnsupportedOperationException(name() + " is not the table of a plain map");
+        throw new UnsupportedOperationException("the rows of " + name() + " do not expire");
     }
 
     /** Only a table with {@link Trait#ROW_ENDS} may be asked for this. */
@@ -246,7 +246,7 @@ public interface Table {
     /** Maintains the ends of a plain map's rows. The methods work on all maps in the table. Those with a connection wait for no row lock and no standby. */
     interface Lifetimes {
 
-        /** Follows {@link Batches#put} of a writer that does not know the map's lifetime, and leaves the rows to {@link #complete}. */
+        /** Follows {@link Batches#put} of a writer that does not know a plain map's lifetime, and leaves the rows to {@link #complete}. */
         Sql leaveIncomplete(List<RowWrite> rows);
 
         /**
@@ -257,7 +257,7 @@ public interface Table {
         List<RowAddress> renew(Connection connection, List<RowAddress> rows) throws SQLException;
 
         /**
-         * Gives their map's lifetime to some of the rows that a resilient client or SQL has written, which do not know that lifetime.
+         * Gives their plain map's lifetime to some of the rows that a resilient client or SQL has written, which do not know that lifetime.
          *
          * @param leftOut the maps whose rows are not looked for
          * @param ofMap returns null for a map whose rows are to stay as they are
@@ -301,12 +301,22 @@ public interface Table {
         Sql valuesOnStandby(List<Key> keys, String oldest);
 
         /**
-         * Returns a subquery with the columns {@code key}, {@code value} and {@code bytes}, which is the value's size. If rows expire, the
-         * column {@code ttl} has the milliseconds that the entry has left, as {@link TimeToLive#ofHazelcast} takes them.
+         * Returns a subquery with the columns {@code key}, {@code value} and {@code bytes}, which is the value's size. It also has the
+         * {@link #timeColumns}.
          */
         Sql withSizes(List<Key> keys);
 
         Sql withSizesOnStandby(List<Key> keys, String oldest);
+
+        /** Continues a list of columns with the times of {@link #withSizes} under the alias {@code row}. It is empty unless rows expire. */
+        default String timeColumns() {
+            return "";
+        }
+
+        /** Reads the {@link #timeColumns} of a table with {@link Trait#ROW_ENDS}, which begin at the given column. */
+        default RowTimes times(ResultSet row, int first) throws SQLException {
+            throw new UnsupportedOperationException("the rows do not expire");
+        }
     }
 
     /** Finds out who has locked a row. */

@@ -33,8 +33,9 @@ public final class DirectRead {
         return Serialization.forHazelcast(row.key().toObject());
     }
 
-    public boolean isOfPlainMap() {
-        return row.table().has(Table.Trait.PLAIN);
+    /** Tells whether the entry can have a max-idle time. */
+    public boolean mayIdle() {
+        return row.table().has(Table.Trait.ROW_ENDS);
     }
 
     public int partition() {

@@ -13,27 +13,28 @@ import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A member's writes to {@code entries}. Each column is one array, so batches of all sizes share a prepared statement. */
 final class EntriesBatches implements Table.Batches {
 
     private static final String MANY =
-            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[] ]]<[, ?::bigint[] ]>)";
+            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[], ?::bigint[] ]])";
 
     /** For a single row, arrays cost PostgreSQL more than plain parameters. */
-    private static final String ONE =
-            "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint]]<[, ?::bigint]>";
+    private static final String ONE = "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint, ?::bigint]]";
 
     /** A plain put leaves {@code not_before} and {@code attempts} as they are. */
     private static final String PUT = """
-            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns}<|, lifetime|>)
             SELECT <<batch.map, >>batch.key, batch.partition, %s, clock_timestamp()[[, %s]]
-            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl]]<[, idle]>)
+            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl, idle]])
             WHERE %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
-            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at{new_end}""";
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at{new_end}<|, lifetime = excluded.lifetime|>""";
 
     /**
      * A row takes an attempt unless the deadline has passed, or the row has taken a later direct write or this same operation. An
@@ -41,14 +42,14 @@ final class EntriesBatches implements Table.Batches {
      * the deadline reaches the update branch, which sees only the table's columns.
      */
     private static final String ATTEMPT = """
-            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns}<|, lifetime|>)
             SELECT <<batch.map, >>batch.key, batch.partition, %s, -batch.deadline, %s, clock_timestamp()[[, %s]]
-            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[], ?::bigint[]{and_arrays})
-                AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>deadline, id{and_ids})
+            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ?::bigint[], ]]?::bigint[], ?::bigint[]{and_arrays})
+                AS batch (<<map, >>key, partition, value, [[ttl, idle, ]]deadline, id{and_ids})
             WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
             SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-                attempts = %s{new_end}
+                attempts = %s{new_end}<|, lifetime = excluded.lifetime|>
             WHERE row.not_before < -excluded.not_before AND %s""";
 
     /**
@@ -105,8 +106,8 @@ final class EntriesBatches implements Table.Batches {
     /** PostgreSQL checks each condition again on a row for which it has waited, so no other write can come between. */
     private static final String CONDITIONAL = """
             WITH batch AS MATERIALIZED (
-                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[])
-                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>expected, number)
+                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ?::bigint[], ]]?::bigint[])
+                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, idle, ]]expected, number)
                 WHERE %1$s{and_knows_ends}),
             deleted AS (
                 DELETE FROM {table} AS row USING batch
@@ -119,11 +120,11 @@ final class EntriesBatches implements Table.Batches {
                 WHERE %2$s AND %3$s = batch.expected AND (batch.value IS NOT NULL OR row.not_before > 0 OR row.attempts IS NOT NULL)
                 RETURNING batch.number),
             inserted AS (
-                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
+                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns}<|, lifetime|>)
                 SELECT <<batch.map, >>batch.key, batch.partition, %4$s, clock_timestamp()[[, %5$s]]
                 FROM batch WHERE batch.expected = %6$s AND batch.value IS NOT NULL
                 ON CONFLICT (<<map, >>key) DO UPDATE SET partition = excluded.partition, value = excluded.value,
-                    written_at = excluded.written_at{new_end}
+                    written_at = excluded.written_at{new_end}<|, lifetime = excluded.lifetime|>
                 WHERE NOT ({row.live})
                 RETURNING <<row.map, >>row.key)
             SELECT number, %8$s FROM batch WHERE CASE
@@ -132,9 +133,6 @@ final class EntriesBatches implements Table.Batches {
                 ELSE EXISTS (SELECT FROM {table} AS row WHERE %2$s OFFSET 0) END""";
 
     private final EntriesLayout layout;
-    private final String putOne;
-    private final String putMany;
-    private final String attempt;
     private final String attemptOutcome;
     private final String delete;
     private final String tombstone;
@@ -142,48 +140,85 @@ final class EntriesBatches implements Table.Batches {
     /** It is built at its first use, because a member may have thousands of maps that never need it. */
     private volatile @Nullable String conditional;
 
-    /** So is this, for the batches in which attempts overwrite others. */
-    private volatile @Nullable String combinedAttempt;
+    /** So are the upserts. Those for permanent entries are apart from those that take times. */
+    private final Map<Upsert, String> permanent = new ConcurrentHashMap<>();
+
+    private final Map<Upsert, String> timed = new ConcurrentHashMap<>();
+
+    private enum Upsert {
+        PUT_ONE,
+        PUT_MANY,
+        ATTEMPTS,
+        /** Attempts overwrite others. */
+        COMBINED_ATTEMPTS
+    }
 
     EntriesBatches(EntriesLayout layout) {
-        String value = layout.value().fromParameter("batch.value");
-        String end = layout.endValues("batch.ttl", "batch.idle");
         this.layout = layout;
-        this.putOne = layout.fill(PUT.formatted(value, end, ONE, MAY_WRITE));
-        this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
-        this.attempt = attemptText(layout, RowGuard.takenNow("batch.id"), "", "", RowGuard.NOT_TAKEN);
         this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW, ""));
         this.delete = layout.fill(DELETE.formatted(KEYS, MAY_WRITE));
         this.tombstone = layout.fill(TOMBSTONE.formatted(KEYS, MAY_WRITE));
     }
 
-    private static String attemptText(EntriesLayout layout, String taken, String arrays, String ids, String notTaken) {
-        return layout.fill(ATTEMPT.replace("{and_arrays}", arrays)
-                .replace("{and_ids}", ids)
-                .formatted(
-                        layout.value().fromParameter("batch.value"),
-                        taken,
-                        layout.endValues("batch.ttl", "batch.idle"),
-                        NOW,
-                        NOW,
-                        MAY_WRITE,
-                        RowGuard.REMEMBER,
-                        notTaken));
+    private Sql upsert(Upsert upsert, List<RowWrite> rows) {
+        boolean arePermanent = layout.arePermanent(rows);
+        return withRows(Sql.of(text(upsert, arePermanent)), rows, arePermanent);
+    }
+
+    private String text(Upsert upsert, boolean arePermanent) {
+        return arePermanent
+                ? permanent.computeIfAbsent(upsert, first -> layout.fillPermanent(template(first)))
+                : timed.computeIfAbsent(upsert, first -> layout.fill(template(first)));
+    }
+
+    private String template(Upsert upsert) {
+        String value = layout.value().fromParameter("batch.value");
+        String end = layout.endValues("batch.ttl", "batch.idle");
+        return switch (upsert) {
+            case PUT_ONE -> PUT.formatted(value, end, ONE, MAY_WRITE);
+            case PUT_MANY -> PUT.formatted(value, end, MANY, MAY_WRITE);
+            case ATTEMPTS ->
+                ATTEMPT.replace("{and_arrays}", "")
+                        .replace("{and_ids}", "")
+                        .formatted(
+                                value,
+                                RowGuard.takenNow("batch.id"),
+                                end,
+                                NOW,
+                                NOW,
+                                MAY_WRITE,
+                                RowGuard.REMEMBER,
+                                RowGuard.NOT_TAKEN);
+            case COMBINED_ATTEMPTS ->
+                ATTEMPT.replace("{and_arrays}", ", ?::bigint[], ?::bigint[], ?::bigint[]")
+                        .replace("{and_ids}", ", id2, id3, id4")
+                        .formatted(
+                                value,
+                                TAKEN_TOGETHER.formatted(NOW),
+                                end,
+                                NOW,
+                                NOW,
+                                MAY_WRITE,
+                                RowGuard.REMEMBER,
+                                RowGuard.NOT_TAKEN + NONE_TAKEN);
+        };
     }
 
     @Override
     public Sql put(List<RowWrite> rows) {
         if (rows.size() > 1 || rows.get(0).address().key() instanceof LongKey) {
-            return withRows(Sql.of(putMany), rows);
+            return upsert(Upsert.PUT_MANY, rows);
         }
         RowWrite row = rows.get(0);
-        Sql sql = layout.withKey(Sql.of(putOne), row.address().key())
+        boolean arePermanent = layout.arePermanent(rows);
+        Sql sql = layout.withKey(
+                        Sql.of(text(Upsert.PUT_ONE, arePermanent)),
+                        row.address().key())
                 .with(partition(row))
                 .with(layout.value(), column(row));
-        if (layout.rowsExpire()) {
-            sql.with(row.expiry().ttlMillis());
-        }
-        return layout.plain() ? sql.with(row.expiry().maxIdleMillis()) : sql;
+        return arePermanent
+                ? sql
+                : sql.with(row.expiry().ttlMillis()).with(row.expiry().maxIdleMillis());
     }
 
     @Override
@@ -198,7 +233,7 @@ final class EntriesBatches implements Table.Batches {
         Long[] deadlines = attempts.stream().map(Attempt::deadline).toArray(Long[]::new);
         Long[] ids = attempts.stream().map(Attempt::id).toArray(Long[]::new);
         boolean combined = rows.stream().anyMatch(row -> !row.overwritten().isEmpty());
-        Sql write = withRows(Sql.of(combined ? combinedAttempt() : attempt), rows)
+        Sql write = upsert(combined ? Upsert.COMBINED_ATTEMPTS : Upsert.ATTEMPTS, rows)
                 .withArray("int8", deadlines)
                 .withArray("int8", ids);
         Sql outcome;
@@ -217,20 +252,6 @@ final class EntriesBatches implements Table.Batches {
         }
         return write.then(
                 layout.withKeysOf(outcome, rows).withArray("int8", deadlines).withArray("int8", ids));
-    }
-
-    private String combinedAttempt() {
-        String text = combinedAttempt;
-        if (text == null) {
-            text = attemptText(
-                    layout,
-                    TAKEN_TOGETHER.formatted(NOW),
-                    ", ?::bigint[], ?::bigint[], ?::bigint[]",
-                    ", id2, id3, id4",
-                    RowGuard.NOT_TAKEN + NONE_TAKEN);
-            combinedAttempt = text;
-        }
-        return text;
     }
 
     private Sql forgetLate(List<RowWrite> rows) {
@@ -278,11 +299,11 @@ final class EntriesBatches implements Table.Batches {
                     SqlTerms.NOTE_LEFT_ALONE));
             conditional = text;
         }
-        return withRows(Sql.of(text), rows)
+        return withRows(Sql.of(text), rows, false)
                 .withArray("int8", rows.stream().map(RowWrite::expected).toArray(Long[]::new));
     }
 
-    private Sql withRows(Sql sql, List<RowWrite> rows) {
+    private Sql withRows(Sql sql, List<RowWrite> rows, boolean arePermanent) {
         layout.withKeysOf(sql, rows)
                 .withArray("int2", rows.stream().map(EntriesBatches::partition).toArray(Short[]::new))
                 .withArray(
@@ -290,7 +311,7 @@ final class EntriesBatches implements Table.Batches {
                         rows.stream()
                                 .<@Nullable Object>map(EntriesBatches::column)
                                 .toList());
-        return layout.longKeys().reserve(rows, MAY_WRITE).then(layout.withTimesOf(sql, rows));
+        return layout.longKeys().reserve(rows, MAY_WRITE).then(arePermanent ? sql : layout.withTimesOf(sql, rows));
     }
 
     private static short partition(RowWrite row) {

@@ -69,7 +69,7 @@ final class EntriesEnds implements Table.Ends {
         this.changeValues = layout.fill(CHANGE.formatted(
                 "value = " + layout.value().fromParameter("batch.given"), "?::{value}[]", "given", MAY_WRITE));
         this.changeEnds = layout.fill(CHANGE.formatted(
-                layout.setEnd("batch.ttl", "batch.idle"), "?::bigint[]<[, ?::bigint[] ]>", "ttl<[, idle]>", MAY_WRITE));
+                layout.setEnd("batch.ttl", "batch.idle"), "?::bigint[], ?::bigint[]", "ttl, idle", MAY_WRITE));
     }
 
     @Override

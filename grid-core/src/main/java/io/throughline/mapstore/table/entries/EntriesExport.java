@@ -40,7 +40,7 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
 
     private static final String COPY = "COPY (SELECT {whole_key}, value[[, CASE WHEN isfinite(expires_at)"
             + " THEN (extract(epoch FROM expires_at) * 1000)::bigint ELSE 0 END]]<[, " + MAX_IDLE + ", " + TTL_END
-            + "]> FROM {table} WHERE {live}";
+            + "]><|, " + OwnLifetime.MAX_IDLE + ", " + OwnLifetime.TTL_END + "|> FROM {table} WHERE {live}";
 
     private static final int SAMPLE_KEYS = 2_000;
 
@@ -93,7 +93,7 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
             // COPY takes its snapshot before its lock, so it would find no rows after waiting for a table's rewrite.
             statement.execute(layout.fill("SET LOCAL statement_timeout = 0; SELECT FROM {table} LIMIT 0"));
         }
-        String sql = layout.fill(COPY)
+        String sql = layout.fillForAnyRelease(connection, COPY)
                 + (layout.map() == null ? "" : " AND map = '" + postgres.escapeLiteral(layout.map()) + "'")
                 + rest + ") TO STDOUT (FORMAT binary)";
         try {
@@ -134,10 +134,9 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
     }
 
     private EntryEnd end(DataInputStream copy) throws IOException {
-        if (layout.plain()) {
-            return new EntryEnd(time(copy), ByteBuffer.wrap(field(copy)).getLong(), time(copy));
-        }
-        return layout.rowsExpire() ? EntryEnd.at(time(copy)) : EntryEnd.NEVER;
+        return layout.rowsExpire()
+                ? new EntryEnd(time(copy), ByteBuffer.wrap(field(copy)).getLong(), time(copy))
+                : EntryEnd.NEVER;
     }
 
     private static @Nullable Instant time(DataInputStream copy) throws IOException {

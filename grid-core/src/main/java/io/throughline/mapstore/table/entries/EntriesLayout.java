@@ -8,6 +8,8 @@ import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the table's name as it stands in SQL
  * @param map the map's name if the table holds all maps of a pattern, and otherwise null
  * @param rowsExpire whether the table has the column {@code expires_at}
- * @param plain whether it also has the columns of a {@link Lifetime}, and {@code long_key}
+ * @param plain whether it also has the columns of a {@link Lifetime}, and {@code long_key}. Other rows that expire have an
+ *     {@link OwnLifetime}.
  */
 public record EntriesLayout(
         String name,
@@ -37,6 +40,8 @@ public record EntriesLayout(
     private static final Pattern IF_ROWS_EXPIRE = Pattern.compile("\\[\\[(.*?)]]");
 
     private static final Pattern IF_PLAIN = Pattern.compile("<\\[(.*?)]>");
+
+    private static final Pattern IF_OWN_LIFETIME = Pattern.compile("<\\|(.*?)\\|>");
 
     private static final String END_COLUMNS = "[[, expires_at]]<[, ttl_ms, max_idle_ms, ttl_start]>";
 
@@ -57,7 +62,10 @@ public record EntriesLayout(
 
     private static final String CLOCK = "clock_timestamp()";
 
-    /** The max-idle time of a client's write. A client does not know a plain map's times, and leaves them to {@link EntriesLifetimes#complete}. */
+    /**
+     * The max-idle time of a client's write. A client does not know a plain map's times, and leaves them to
+     * {@link EntriesLifetimes#complete}. On a cache map it writes only {@code expires_at}.
+     */
     static final String OF_THE_MAP = "NULL::bigint";
 
     private static final String KEYS = "key = ANY (?::{key}[])";
@@ -75,6 +83,34 @@ public record EntriesLayout(
     private static final String ROW_OF_BATCH = "(<<row.map = batch.map AND >>row.key = batch.key"
             + " OR <<row.map = (SELECT NULL::text) AND >>row.key = (SELECT NULL::{key}))";
 
+    boolean hasOwnLifetime() {
+        return rowsExpire && !plain;
+    }
+
+    /** As {@link #fill}, for a member's upsert on a cache map whose entries are all permanent. It has no parameters for times. */
+    String fillPermanent(String sql) {
+        return new EntriesLayout(name, keyType, valueType, map, false, false)
+                .fill(sql.replace("{new_end}", rowsExpire ? ", expires_at = NULL, lifetime = NULL" : ""));
+    }
+
+    /** As {@link #fill}, for a query that must also work on the tables of an earlier release. */
+    String fillForAnyRelease(Connection connection, String query) throws SQLException {
+        return hasOwnLifetime() ? OwnLifetime.evenWithoutColumn(connection, name, fill(query)) : fill(query);
+    }
+
+    /** Tells whether the rows can be written with {@link #fillPermanent}, which costs PostgreSQL less. */
+    boolean arePermanent(List<RowWrite> rows) {
+        if (!hasOwnLifetime()) {
+            return !plain;
+        }
+        for (RowWrite row : rows) {
+            if (row.expiry().ttlMillis() > 0 || row.expiry().maxIdleMillis() > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     ColumnType key() {
         return keyType.column();
     }
@@ -91,7 +127,7 @@ public record EntriesLayout(
      * Replaces {@code {table}} with the table's name, {@code {key}} and {@code {value}} with the types of their parameters, and
      * {@code {keys}} with the condition for a list of keys. Text between {@code <<} and {@code >>} is kept only for a shared table, and
      * text between {@code [[} and {@code ]]} only if rows expire. Text between {@code <[} and {@code ]>} is kept only for a
-     * plain map. {@code {end_columns}} continues a list of columns with those of {@link #endValues}, and {@code {new_end}} continues the
+     * plain map, and text between {@code <|} and {@code |>} only for an {@link OwnLifetime}. {@code {end_columns}} continues a list of columns with those of {@link #endValues}, and {@code {new_end}} continues the
      * assignments of an upsert with them. {@code {whole_key}} is the key itself where the column {@code key} has only a digest.
      *
      * <p>{@code {live}} becomes the condition for a row that has an entry, and {@code {row.live}} the same for the alias {@code row}. Put
@@ -107,6 +143,7 @@ public record EntriesLayout(
                 .replace("{end_columns}", END_COLUMNS)
                 .replace("{new_end}", NEW_END);
         expanded = IF_PLAIN.matcher(expanded).replaceAll(plain ? "$1" : "");
+        expanded = IF_OWN_LIFETIME.matcher(expanded).replaceAll(hasOwnLifetime() ? "$1" : "");
         return IF_SHARED
                 .matcher(IF_ROWS_EXPIRE.matcher(expanded).replaceAll(rowsExpire ? "$1" : ""))
                 .replaceAll(map == null ? "" : "$1")
@@ -137,11 +174,15 @@ public record EntriesLayout(
     }
 
     private Map<String, String> ends(String ttl, String maxIdle) {
-        if (!plain) {
-            return Map.of("expires_at", after(CLOCK, ttl));
-        }
         Map<String, String> ends = new LinkedHashMap<>();
         boolean known = !maxIdle.equals(OF_THE_MAP);
+        if (!plain) {
+            ends.put("expires_at", known ? OwnLifetime.end(ttl, maxIdle) : after(CLOCK, ttl));
+            if (known) {
+                ends.put("lifetime", OwnLifetime.array(ttl, maxIdle));
+            }
+            return ends;
+        }
         ends.put("expires_at", known ? endIfUsedNow(CLOCK, ttl, maxIdle) : after(CLOCK, ttl));
         ends.put("ttl_ms", known ? ttl : "nullif(" + ttl + ", 0)");
         ends.put("max_idle_ms", maxIdle);
@@ -151,10 +192,14 @@ public record EntriesLayout(
 
     /** Returns {@link Lifetime#end} in SQL, where it is null for a permanent entry. */
     static String endIfUsedNow(String written, String ttl, String maxIdle) {
+        return endIfUsed(CLOCK, written, ttl, maxIdle);
+    }
+
+    static String endIfUsed(String used, String written, String ttl, String maxIdle) {
         return "least(%s, %s + least(greatest(%s / %s, %s), %s) * interval '1 millisecond')"
                 .formatted(
                         after(written, ttl),
-                        after(CLOCK, maxIdle),
+                        after(used, maxIdle),
                         maxIdle,
                         Lifetime.GRACE_DIVISOR,
                         Lifetime.LEAST_GRACE_MILLIS,
@@ -165,21 +210,17 @@ public record EntriesLayout(
         return start + " + nullif(" + millis + ", 0) * interval '1 millisecond'";
     }
 
-    /** Adds an array for each time that the table's rows have. The time to live of a write that keeps its row's end is -1. */
+    /** Adds an array for each of the two times if rows expire. The time to live of a write that keeps its row's end is -1. */
     Sql withTimesOf(Sql sql, List<RowWrite> rows) {
-        if (rowsExpire) {
-            sql.withArray(
-                    "int8",
-                    rows.stream()
-                            .map(RowWrite::expiry)
-                            .map(expiry -> expiry.change() == Expiry.Change.KEPT ? -1 : expiry.ttlMillis())
-                            .toArray(Long[]::new));
+        if (!rowsExpire) {
+            return sql;
         }
-        return plain
-                ? sql.withArray(
-                        "int8",
-                        rows.stream().map(row -> row.expiry().maxIdleMillis()).toArray(Long[]::new))
-                : sql;
+        return sql.withNumbers(
+                        rows,
+                        row -> row.expiry().change() == Expiry.Change.KEPT
+                                ? -1
+                                : row.expiry().ttlMillis())
+                .withNumbers(rows, row -> row.expiry().maxIdleMillis());
     }
 
     /** Adds the map's name as the next parameter if the table is shared. */

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL that only the table of a plain map has. It changes no value and can be repeated, so it needs neither a writer's lock nor a
+ * The SQL that renews the rows that were read, and completes those of a plain map. It changes no value and can be repeated, so it needs neither a writer's lock nor a
  * standby's acknowledgement.
  */
 record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Table.Lifetimes {
@@ -36,12 +36,12 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     private static final String RENEW = """
             WITH idle AS MATERIALIZED (
                 SELECT number, place FROM unnest(<<?::text[], >>?::{key}[]) WITH ORDINALITY AS wanted (<<wanted_map, >>wanted_key, number),
-                LATERAL (SELECT ctid AS place, max_idle_ms > 0 AND value IS NOT NULL AS renewable
+                LATERAL (SELECT ctid AS place, %3$s AND value IS NOT NULL AS renewable
                          FROM {table} WHERE <<map = wanted_map AND >>key = wanted_key OFFSET 0) AS entry
                 WHERE renewable AND %2$s),
             free AS MATERIALIZED (
                 SELECT ctid AS place FROM {table} WHERE ctid = ANY (ARRAY(SELECT place FROM idle)) FOR NO KEY UPDATE SKIP LOCKED),
-            renewed AS (UPDATE {table} SET expires_at = %1$s WHERE ctid = ANY (ARRAY(TABLE free)))
+            renewed AS (UPDATE {table} SET %1$s WHERE ctid = ANY (ARRAY(TABLE free)))
             SELECT number FROM idle WHERE place NOT IN (TABLE free)
             UNION ALL SELECT 0 WHERE NOT (%2$s)""";
 
@@ -93,7 +93,12 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     /** Returns the positions of the locked rows, counted from 1. If the condition is false, it renews nothing and returns 0. */
     private List<Integer> renew(Connection connection, List<RowAddress> rows, Sql before, String condition)
             throws SQLException {
-        String text = RENEW.formatted(EntriesLayout.endIfUsedNow("ttl_start", "ttl_ms", "max_idle_ms"), condition);
+        String text = layout.plain()
+                ? RENEW.formatted(
+                        "expires_at = " + EntriesLayout.endIfUsedNow("ttl_start", "ttl_ms", "max_idle_ms"),
+                        condition,
+                        "max_idle_ms > 0")
+                : RENEW.formatted(OwnLifetime.RENEW, condition, OwnLifetime.IDLES);
         Sql sql = layout.withKeysOf(
                 Sql.of(layout.fill(text)),
                 rows.stream().map(row -> new RowWrite(row, null, null)).toList());

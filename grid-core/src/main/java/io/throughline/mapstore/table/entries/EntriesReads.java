@@ -1,9 +1,14 @@
 package io.throughline.mapstore.table.entries;
 
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.Lifetime;
+import io.throughline.mapstore.row.RowTimes;
+import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 
 /** Queries for some keys of {@code entries}. */
@@ -16,7 +21,7 @@ final class EntriesReads implements Table.Reads {
      * the whole index. {@code OFFSET 0} keeps it from doing so, and each key gets its own search.
      */
     private static final String FROM_SHARED = " FROM unnest(?::text[], ?::{key}[]) AS wanted (wanted_map, wanted_key),"
-            + " LATERAL (SELECT xmin, key, value{end_columns} FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
+            + " LATERAL (SELECT xmin, key, value{end_columns}<|, lifetime|> FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
             + " WHERE {live}";
 
     /** For a single key, an array costs PostgreSQL and the driver more than a plain parameter. */
@@ -36,7 +41,8 @@ final class EntriesReads implements Table.Reads {
     /** An end that SQL has set stands in place of the map's time to live. */
     private static final String LIFETIME =
             "<[, coalesce(ttl_ms, -(expires_at IS NULL)::int) AS ttl_ms, coalesce(max_idle_ms, -1) AS max_idle_ms,"
-                    + " (date_part('epoch', now() - ttl_start) * 1000)::bigint AS age]>";
+                    + " (date_part('epoch', now() - ttl_start) * 1000)::bigint AS age]><|, " + OwnLifetime.CURRENT
+                    + " AS lifetime|>";
 
     private final EntriesLayout layout;
     private final String onStandby;
@@ -44,17 +50,20 @@ final class EntriesReads implements Table.Reads {
     private final String valuesEvenIfExpired;
     private final String withSizes;
     private final String oneWithSize;
+    private final String timeColumns;
 
     EntriesReads(EntriesLayout layout) {
         String from = layout.map() == null ? FROM : FROM_SHARED;
         this.layout = layout;
         this.onStandby = layout.fill(NOT_ENDING + OLDER);
-        String query = "SELECT key, " + layout.value().asWritten("value") + from;
+        // A client reads no lifetime, so it can use a table that has not been migrated yet.
+        String query = "SELECT key, " + layout.value().asWritten("value") + from.replace("<|, lifetime|>", "");
         this.values = layout.fill(query);
         this.valuesEvenIfExpired = layout.fill(query.replace("{live}", "value IS NOT NULL"));
         String sizes = "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME;
         this.withSizes = layout.fill(sizes + from);
         this.oneWithSize = layout.fill(sizes + FROM_ONE);
+        this.timeColumns = layout.fill("[[, row.ttl]]<[, row.ttl_ms, row.max_idle_ms, row.age]><|, row.lifetime|>");
     }
 
     @Override
@@ -80,6 +89,20 @@ final class EntriesReads implements Table.Reads {
     @Override
     public Sql withSizesOnStandby(List<Key> keys, String oldest) {
         return query(withSizes + onStandby, keys).with(oldest);
+    }
+
+    @Override
+    public String timeColumns() {
+        return timeColumns;
+    }
+
+    @Override
+    public RowTimes times(ResultSet row, int first) throws SQLException {
+        long left = TimeToLive.ofHazelcast(row.getLong(first));
+        return layout.plain()
+                ? new RowTimes(
+                        left, new Lifetime(row.getLong(first + 1), row.getLong(first + 2)), row.getLong(first + 3))
+                : OwnLifetime.times(left, row.getArray(first + 1));
     }
 
     private Sql query(String text, List<Key> keys) {

@@ -85,6 +85,9 @@ public final class EntriesTable implements Table {
         if (config.rowsExpire()) {
             columns.put("expires_at", "timestamp with time zone");
         }
+        if (layout.hasOwnLifetime()) {
+            columns.put("lifetime", "bigint[]");
+        }
         if (layout.plain()) {
             columns.put("ttl_ms", "bigint");
             columns.put("max_idle_ms", "bigint");
@@ -180,11 +183,12 @@ public final class EntriesTable implements Table {
         }
         ColumnType value = layout.value();
         ValuePreview preview = new ValuePreview(valueType(), characters);
-        String text = """
+        String text =
+                """
                 SELECT partition, value IS NULL, coalesce(%s, 0), written_at, coalesce(%s, ''), value IS NOT NULL AND NOT ({live})
-                    [[, CASE WHEN value IS NOT NULL AND isfinite(expires_at) THEN expires_at END]]<[, %s]>
-                FROM {table} WHERE <<map = ? AND >>key = ?""".formatted(value.bytes("value"), preview.sql("value"), EntriesExport.MAX_IDLE);
-        Sql sql = layout.withKey(Sql.of(layout.fill(text)), checked.get());
+                    [[, CASE WHEN value IS NOT NULL AND isfinite(expires_at) THEN expires_at END]]<[, %s]><|, %s|>
+                FROM {table} WHERE <<map = ? AND >>key = ?""".formatted(value.bytes("value"), preview.sql("value"), EntriesExport.MAX_IDLE, OwnLifetime.MAX_IDLE);
+        Sql sql = layout.withKey(Sql.of(layout.fillForAnyRelease(connection, text)), checked.get());
         try (PreparedStatement statement = sql.prepare(connection);
                 ResultSet row = statement.executeQuery()) {
             if (!row.next()) {
@@ -199,7 +203,7 @@ public final class EntriesTable implements Table {
                     preview.text(row.getString(5), row.getLong(3)),
                     expiresAt == null ? null : expiresAt.toInstant(),
                     row.getBoolean(6),
-                    layout.plain() && !row.getBoolean(2) ? row.getLong(8) : 0));
+                    layout.rowsExpire() && !row.getBoolean(2) ? row.getLong(8) : 0));
         }
     }
 

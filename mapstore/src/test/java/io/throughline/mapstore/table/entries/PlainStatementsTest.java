@@ -1,14 +1,18 @@
 package io.throughline.mapstore.table.entries;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.row.EntryEnd;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowDigest;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
@@ -17,7 +21,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -88,6 +95,52 @@ class PlainStatementsTest {
                         .isEqualTo(lifetime.end(0, second * 1_000));
             }
         }
+    }
+
+    @Test
+    void a_cache_maps_row_has_its_max_idle_time_until_somebody_sets_only_its_end(GridDatabase database)
+            throws SQLException {
+        GridConfig config =
+                database.config(database.yaml() + "  'own*': {value-format: text, entry-ttl: row, schema: own}\n");
+        SchemaMigration.migrate(config);
+        Table table = Tables.of(config.map("own").orElseThrow());
+        RowAddress row = RowAddress.of(Verb.PUT, table, "1", 1, "shard-1");
+        String end = "SELECT (extract(epoch FROM expires_at) * 1e6)::bigint FROM own.entries";
+        try (Connection connection = database.connect("shard-1")) {
+            put(connection, row, new Expiry(Expiry.Change.WITH_VALUE, 7_200_000, 600_000));
+            long written = Sql.of(end).number(connection);
+            table.lifetimes().renew(connection, List.of(row));
+
+            assertThat(Sql.of(end).number(connection)).isBetween(written + 1, written + 60_000_000);
+            EntryEnd renewed = endOf(connection, row);
+            assertThat(renewed.maxIdleMillis()).isEqualTo(600_000);
+            assertThat(renewed.ttlEndsAt()).isCloseTo(Instant.now().plusSeconds(7_200), within(1, ChronoUnit.MINUTES));
+
+            // This is what a resilient client or a member of 0.6.0 does.
+            database.execute("shard-1", "UPDATE own.entries SET value = 'new', expires_at = now() + interval '1 day'");
+            long given = Sql.of(end).number(connection);
+            table.lifetimes().renew(connection, List.of(row));
+
+            assertThat(Sql.of(end).number(connection)).isEqualTo(given);
+            assertThat(endOf(connection, row).maxIdleMillis()).isZero();
+
+            put(connection, row, Expiry.NONE);
+            assertThat(endOf(connection, row)).isEqualTo(EntryEnd.NEVER);
+        }
+    }
+
+    private static void put(Connection connection, RowAddress row, Expiry expiry) throws SQLException {
+        Sql put = Sql.of("SELECT set_config('throughline.may_write', 'true', true)")
+                .then(row.table().batches().put(List.of(new RowWrite(row, row.check("v"), null, expiry))));
+        try (PreparedStatement statement = put.prepare(connection)) {
+            statement.execute();
+        }
+    }
+
+    private static EntryEnd endOf(Connection connection, RowAddress row) throws SQLException {
+        return Objects.requireNonNull(RowDigest.read(connection, row.table(), List.of(row.key()))
+                        .get(row.key()))
+                .end();
     }
 
     private static void maintain(Table table, Connection connection) throws SQLException {
