@@ -5,15 +5,7 @@ from typing import Any
 PLAIN_MAX_VALUE_BYTES = 16777216
 
 # Only a map with the key "table" may have these.
-WITH_TABLE = [
-    "key-column",
-    "shard",
-    "read-only",
-    "allow-inserts",
-    "same-for-all-users",
-    "type-name",
-    "columns",
-]
+WITH_TABLE = ["key-column", "shard", "read-only", "allow-inserts", "same-for-all-users", "type-name", "columns"]
 
 # In a path, * stands for a name that the operator chooses. Times are in seconds.
 KEYS: dict[str, dict[str, Any]] = {
@@ -22,10 +14,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "members": {"default": 3, "bounds": [1, 100]},
     "strict-lease": {"default": False},
     "resharding": {"default": False},
-    "durability": {
-        "default": "standbys",
-        "choices": ["standbys", "provider", "single"],
-    },
+    "durability": {"default": "standbys", "choices": ["standbys", "provider", "single"]},
     "database": {},
     "database.name": {"default": "throughline", "form": "[^\\x00-\\x1f]{1,63}"},
     "database.user": {"default": "throughline", "form": "[^\\x00-\\x1f]{1,63}"},
@@ -38,19 +27,13 @@ KEYS: dict[str, dict[str, Any]] = {
     "shards": {"form": "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"},
     "shards.*.hosts": {},
     "connections": {},
-    "connections.tls": {
-        "default": "prefer",
-        "choices": ["disable", "prefer", "require", "verify-ca", "verify-full"],
-    },
+    "connections.tls": {"default": "prefer", "choices": ["disable", "prefer", "require", "verify-ca", "verify-full"]},
     "connections.root-certificate": {"form": "[^\\x00]+"},
     "connections.pool-size": {"default": 5, "bounds": [4, 100]},
     "connections.connect-timeout": {"default": 2, "bounds": [1, 60]},
     "connections.socket-timeout": {"default": 5, "bounds": [1, 600]},
     "connections.start-timeout": {"default": 30, "bounds": [1, 3600]},
-    "connections.channel-binding": {
-        "default": "prefer",
-        "choices": ["disable", "prefer", "require"],
-    },
+    "connections.channel-binding": {"default": "prefer", "choices": ["disable", "prefer", "require"]},
     "write": {},
     "write.timeout": {"default": 15, "bounds": [1, 600]},
     "write.queue-limit": {"default": 20000, "bounds": [1, 1000000]},
@@ -76,30 +59,20 @@ KEYS: dict[str, dict[str, Any]] = {
     "entry-ttl": {"default": "memory", "choices": ["row", "memory"]},
     "semantics": {"default": "cache", "choices": ["plain", "cache"]},
     "management-center-writes": {"default": False},
-    "maps": {
-        "form": "(?!__(jet|sql|mc)[._]|__ts[.])(?=[^\\x00-\\x1f]{1,255}$)([^*]+|(?!__)[^*@]*\\*[^*@]*)"
-    },
+    "maps": {"form": "(?!__(jet|sql|mc)[._]|__ts[.])(?=[^\\x00-\\x1f]{1,255}$)([^*]+|(?!__)[^*@]*\\*[^*@]*)"},
     "maps.*.value-format": {"choices": ["text", "json", "binary", "any"]},
     "maps.*.table": {"form": "[^\\x00-\\x1f]{1,300}"},
-    "maps.*.schema": {
-        "form": "(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}"
-    },
+    "maps.*.schema": {"form": "(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}"},
     "maps.*.max-value-bytes": {"default": 1048576, "bounds": [1, 67108864]},
     "maps.*.read-from": {"choices": ["primary", "standby", "any"]},
     "maps.*.refresh-ahead": {"bounds": [0.5, 0.95]},
     "maps.*.initial-load": {"default": "none", "choices": ["none", "recent", "all"]},
-    "maps.*.key-format": {
-        "default": "text",
-        "choices": ["text", "long", "integer", "uuid", "any"],
-    },
+    "maps.*.key-format": {"default": "text", "choices": ["text", "long", "integer", "uuid", "any"]},
     "maps.*.semantics": {"choices": ["plain", "cache"]},
     "maps.*.whole-map-calls": {"choices": ["stored", "memory", "refuse"]},
     "maps.*.entry-ttl": {"choices": ["row", "memory"]},
     "maps.*.keep-for": {"bounds": [1, 2592000]},
-    "maps.*.outside-writes": {
-        "default": "after-ttl",
-        "choices": ["seen-at-once", "after-ttl"],
-    },
+    "maps.*.outside-writes": {"default": "after-ttl", "choices": ["seen-at-once", "after-ttl"]},
     "maps.*.key-column": {"form": "[^,\\x00-\\x1f]{1,63}"},
     "maps.*.shard": {"form": "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"},
     "maps.*.read-only": {"default": False},
@@ -138,14 +111,9 @@ KEYS: dict[str, dict[str, Any]] = {
     "security.tls.authority": {"default": "tls/ca.pem", "form": "[^\\x00]+"},
     "security.tls.certificate": {"default": "tls/member.pem", "form": "[^\\x00]+"},
     "security.tls.key": {"default": "tls/member.key", "form": "[^\\x00]+"},
-    "security.tls.member-name": {
-        "default": "throughline-member",
-        "form": "[A-Za-z0-9][A-Za-z0-9.-]{0,252}",
-    },
+    "security.tls.member-name": {"default": "throughline-member", "form": "[A-Za-z0-9][A-Za-z0-9.-]{0,252}"},
     "security.plain-clients": {},
-    "security.structures": {
-        "form": "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)"
-    },
+    "security.structures": {"form": "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)"},
     "security.structures.*.read": {},
     "security.structures.*.write": {},
 }

@@ -22,9 +22,7 @@ from throughline.table_settings import UserTable, read_user_table
 from throughline.table_shape import TableShape
 from throughline.yaml_section import Section
 
-_HOST = re.compile(
-    r"(?:\[([0-9A-Fa-f:.%\w-]+)\]|([A-Za-z0-9_][A-Za-z0-9._-]*)):([0-9]{1,5})"
-)
+_HOST = re.compile(r"(?:\[([0-9A-Fa-f:.%\w-]+)\]|([A-Za-z0-9_][A-Za-z0-9._-]*)):([0-9]{1,5})")
 
 
 class KeyFormat(Enum):
@@ -84,11 +82,7 @@ class Host:
     port: int
 
     def __str__(self) -> str:
-        return (
-            f"[{self.name}]:{self.port}"
-            if ":" in self.name
-            else f"{self.name}:{self.port}"
-        )
+        return f"[{self.name}]:{self.port}" if ":" in self.name else f"{self.name}:{self.port}"
 
 
 @dataclass(frozen=True)
@@ -133,39 +127,25 @@ class Settings:
     def map(self, name: str) -> MapSettings:
         """Returns the settings of a map that is declared by its name or by a pattern. Raises SettingsError for any other."""
         if name == lock_format.MAP:
-            raise SettingsError(
-                f"the map {name} is reserved for locks and counters; use throughline.LocksAndCounters(grid.hazelcast)"
-            )
+            raise SettingsError(f"the map {name} is reserved for locks and counters; use throughline.LocksAndCounters(grid.hazelcast)")
         if name in self.maps and not self.maps[name].shares_table:
             return self.maps[name]
         pattern = self.patterns.winner(name)
         if pattern is None:
-            excluded = (
-                f", without {', '.join(self.patterns.excluded)}"
-                if self.patterns.excluded
-                else ""
-            )
-            raise SettingsError(
-                f"{self.file} has no map {name}; it has {', '.join(self.maps)}{excluded}"
-            )
+            excluded = f", without {', '.join(self.patterns.excluded)}" if self.patterns.excluded else ""
+            raise SettingsError(f"{self.file} has no map {name}; it has {', '.join(self.maps)}{excluded}")
         if not map_patterns.is_storable(name):
-            raise SettingsError(
-                f"the map's name {name!r} cannot be stored; expected: {map_patterns.NAME_RULE}"
-            )
+            raise SettingsError(f"the map's name {name!r} cannot be stored; expected: {map_patterns.NAME_RULE}")
         return replace(self.maps[pattern], name=name)
 
     @staticmethod
-    def read(
-        file: Union[str, "PathLike[str]"], login: Optional[Login] = None
-    ) -> "Settings":
+    def read(file: Union[str, "PathLike[str]"], login: Optional[Login] = None) -> "Settings":
         """Raises SettingsError with every fault of the file. With a login, no password that the file names is read."""
         path = Path(file)
         problems: List[str] = []
         settings = _settings(path, Section(problems, "", _parse(path)), login)
         if problems:
-            raise SettingsError(
-                f"{path} can't be used:\n  " + shown("\n  ".join(problems))
-            )
+            raise SettingsError(f"{path} can't be used:\n  " + shown("\n  ".join(problems)))
         return settings
 
 
@@ -177,13 +157,9 @@ def _parse(path: Path) -> yaml.Node:
     try:
         node = yaml.compose(text, yaml.SafeLoader)
     except yaml.YAMLError as error:
-        raise SettingsError(
-            f"{path} is no YAML: {shown(str(error))}{first_false_space(text)}"
-        ) from error
+        raise SettingsError(f"{path} is no YAML: {shown(str(error))}{first_false_space(text)}") from error
     if node is None:
-        raise SettingsError(
-            f"{path} is empty; config/throughline.yaml is a file to start from"
-        )
+        raise SettingsError(f"{path} is empty; config/throughline.yaml is a file to start from")
     return node
 
 
@@ -201,9 +177,7 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
         partitions=root.number("partitions"),
         database=database.text("name"),
         user=login.user if login else database.text("user"),
-        password=Password(login.password)
-        if login
-        else read_password(database, path.parent),
+        password=Password(login.password) if login else read_password(database, path.parent),
         shards=shards,
         maps=maps,
         patterns=_patterns(root, maps),
@@ -225,23 +199,16 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
         write_queue_limit=write.number("queue-limit"),
         write_batch_limit=write.number("batch-limit"),
         own_login=login is not None,
-        security_mode=root.section("security").text("mode")
-        if root.has("security")
-        else "",
+        security_mode=root.section("security").text("mode") if root.has("security") else "",
     )
-    if (
-        fallback.has("direct-timeout")
-        and settings.direct_timeout <= settings.socket_timeout
-    ):
+    if fallback.has("direct-timeout") and settings.direct_timeout <= settings.socket_timeout:
         fallback.problem(
             "direct-timeout",
             f"is {settings.direct_timeout:g}s, which isn't longer than connections.socket-timeout"
             f" ({settings.socket_timeout:g}s): after a silent connection there would be no time to send again",
         )
     if settings.channel_binding == "require" and settings.tls == "disable":
-        connections.problem(
-            "channel-binding", "is require, which needs TLS; remove tls: disable"
-        )
+        connections.problem("channel-binding", "is require, which needs TLS; remove tls: disable")
     for section in (root, database, connections, write, read, attempts, fallback):
         section.refuse_unknown_keys()
     return settings
@@ -250,18 +217,13 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
 def _root_certificate(connections: Section, folder: Path) -> str:
     if not connections.has("root-certificate"):
         if connections.choice("tls").startswith("verify"):
-            connections.problem(
-                "root-certificate",
-                "is missing; tls: verify-… needs what the shards' are signed by",
-            )
+            connections.problem("root-certificate", "is missing; tls: verify-… needs what the shards' are signed by")
         return ""
     name = connections.text("root-certificate")
     file = (folder / name).absolute()
     if name == "system" and not file.is_file():
         if connections.choice("tls") != "verify-full":
-            connections.problem(
-                "root-certificate", "is system, which needs tls: verify-full"
-            )
+            connections.problem("root-certificate", "is system, which needs tls: verify-full")
         # psycopg's wheels bring their own OpenSSL, which looks for the system's authorities in a folder that does not exist.
         return ssl.get_default_verify_paths().cafile or name
     if not file.is_file():
@@ -273,13 +235,9 @@ def _shards(section: Section) -> Dict[str, Tuple[Host, ...]]:
     shards = {}
     for name in section.names():
         if not re.fullmatch(KEYS["shards"]["form"], name):
-            section.problem(
-                name, "is no shard's name: lower-case letters, digits and dashes"
-            )
+            section.problem(name, "is no shard's name: lower-case letters, digits and dashes")
         shard = section.section(name)
-        shards[name] = tuple(
-            _host(shard, place, text) for place, text in shard.texts("hosts")
-        )
+        shards[name] = tuple(_host(shard, place, text) for place, text in shard.texts("hosts"))
         shard.refuse_unknown_keys()
     if not shards:
         section.problem("", "names no shard")
@@ -289,11 +247,7 @@ def _shards(section: Section) -> Dict[str, Tuple[Host, ...]]:
 def _host(shard: Section, place: str, text: str) -> Host:
     match = _HOST.fullmatch(text)
     if match is None:
-        hint = (
-            f'has no port; write "{text}:5432"'
-            if ":" not in text
-            else 'isn\'t host:port, such as "db1.example:5432"'
-        )
+        hint = f'has no port; write "{text}:5432"' if ":" not in text else 'isn\'t host:port, such as "db1.example:5432"'
         shard.problem(place, f'"{text}" {hint}')
         return Host("", 0)
     port = int(match.group(3))
@@ -305,26 +259,15 @@ def _host(shard: Section, place: str, text: str) -> Host:
 def _refuse_what_is_not_plain(settings: Section) -> None:
     if settings.has("table"):
         settings.problem(
-            "semantics",
-            "is plain, so evict and destroy would delete rows of your table; set semantics: cache for this map",
+            "semantics", "is plain, so evict and destroy would delete rows of your table; set semantics: cache for this map"
         )
         return
-    for key, implied in (
-        ("whole-map-calls", "stored"),
-        ("entry-ttl", "row"),
-        ("keep-for", ""),
-        ("refresh-ahead", ""),
-    ):
+    for key, implied in (("whole-map-calls", "stored"), ("entry-ttl", "row"), ("keep-for", ""), ("refresh-ahead", "")):
         if settings.has(key) and settings.text(key, implied) != implied:
-            settings.problem(
-                key,
-                "does not go with semantics: plain; remove it, or set semantics: cache for this map",
-            )
+            settings.problem(key, "does not go with semantics: plain; remove it, or set semantics: cache for this map")
 
 
-def _map_on_user_table(
-    name: str, settings: Section, read_from: ReadFrom, shards: List[str]
-) -> MapSettings:
+def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards: List[str]) -> MapSettings:
     found = MapSettings(
         name=name,
         value_format=ValueFormat.JSON,
@@ -339,12 +282,8 @@ def _map_on_user_table(
 
 def _schema(name: str, settings: Section) -> str:
     schema = settings.text_in_form("schema", map_patterns.default_schema(name))
-    if not settings.has("schema") and not re.fullmatch(
-        KEYS["maps.*.schema"]["form"], schema
-    ):
-        settings.problem(
-            "schema", "is missing, and the map's name can't stand in for it"
-        )
+    if not settings.has("schema") and not re.fullmatch(KEYS["maps.*.schema"]["form"], schema):
+        settings.problem("schema", "is missing, and the map's name can't stand in for it")
     return schema
 
 
@@ -352,15 +291,10 @@ def _refuse_shared_schemas(section: Section, maps: Dict[str, MapSettings]) -> No
     owners: Dict[str, str] = {}
     for name, each in maps.items():
         if each.user_table is None and owners.setdefault(each.schema, name) != name:
-            section.problem(
-                name,
-                f"has the schema {each.schema} of map {owners[each.schema]}; each map needs a schema of its own",
-            )
+            section.problem(name, f"has the schema {each.schema} of map {owners[each.schema]}; each map needs a schema of its own")
 
 
-def _maps(
-    root: Section, read_from: ReadFrom, shards: List[str]
-) -> Dict[str, MapSettings]:
+def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
     entry_ttl = root.choice("entry-ttl")
     semantics = root.choice("semantics")
     section = root.section("maps")
@@ -368,10 +302,7 @@ def _maps(
     for name in section.names():
         is_pattern = "*" in name
         if is_pattern and not map_patterns.PATTERN.fullmatch(name):
-            section.problem(
-                name,
-                "is no pattern: a pattern has one * and no @, and does not start with __",
-            )
+            section.problem(name, "is no pattern: a pattern has one * and no @, and does not start with __")
         settings = section.section(name)
         plain = settings.choice("semantics", semantics) == "plain"
         if plain:
@@ -383,30 +314,22 @@ def _maps(
             name=name,
             value_format=settings.member("value-format", ValueFormat),
             schema=_schema(name, settings),
-            max_value_bytes=settings.number(
-                "max-value-bytes", PLAIN_MAX_VALUE_BYTES if plain else None
-            ),
+            max_value_bytes=settings.number("max-value-bytes", PLAIN_MAX_VALUE_BYTES if plain else None),
             read_from=settings.member("read-from", ReadFrom, read_from),
             key_format=settings.member("key-format", KeyFormat),
             shares_table=is_pattern,
-            rows_expire=settings.choice("entry-ttl", "row" if plain else entry_ttl)
-            == "row",
+            rows_expire=settings.choice("entry-ttl", "row" if plain else entry_ttl) == "row",
             plain=plain,
         )
         settings.refuse_unknown_keys(unknown_here=("table", *WITH_TABLE))
     if root.choice("undeclared-maps") == "store":
         if "*" in maps:
-            section.problem(
-                "*",
-                "takes the same maps as undeclared-maps: store; remove one of the two",
-            )
+            section.problem("*", "takes the same maps as undeclared-maps: store; remove one of the two")
         maps["*"] = MapSettings(
             "*",
             ValueFormat.ANY,
             "undeclared_maps",
-            PLAIN_MAX_VALUE_BYTES
-            if semantics == "plain"
-            else KEYS["maps.*.max-value-bytes"]["default"],
+            PLAIN_MAX_VALUE_BYTES if semantics == "plain" else KEYS["maps.*.max-value-bytes"]["default"],
             read_from,
             KeyFormat.ANY,
             shares_table=True,
@@ -425,13 +348,6 @@ def _patterns(root: Section, maps: Dict[str, MapSettings]) -> MapPatterns:
     patterns = tuple(name for name, each in maps.items() if each.shares_table)
     for one, other in combinations(patterns, 2):
         if map_patterns.tie(one, other):
-            root.problem(
-                "maps",
-                f"some names match both {one} and {other}, and neither is longer; change one of them",
-            )
-    excluded = (
-        tuple(text for _, text in root.texts("excluded-maps"))
-        if root.has("excluded-maps")
-        else ()
-    )
+            root.problem("maps", f"some names match both {one} and {other}, and neither is longer; change one of them")
+    excluded = tuple(text for _, text in root.texts("excluded-maps")) if root.has("excluded-maps") else ()
     return MapPatterns(patterns, excluded)
