@@ -30,14 +30,17 @@ import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
+import io.throughline.mapstore.hazelcast.shared.SilentEviction;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, makes their transactions load rows, and gives plain maps their
- * {@link PlainOperations}. Thread-safe. */
+/**
+ * Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, makes their transactions load rows, and chooses their deletes and
+ * evictions. Thread-safe.
+ */
 final class GridOperations extends MapOperationProviders {
 
     private final Predicate<String> maps;
@@ -117,16 +120,12 @@ final class GridOperations extends MapOperationProviders {
 
         @Override
         public MapOperation createEvictOperation(String map, Data key, boolean asyncBackup) {
-            return isPlain(map)
-                    ? new PlainOperations.Evict(map, key)
-                    : super.createEvictOperation(map, key, asyncBackup);
+            return isPlain(map) ? new PlainOperations.Evict(map, key) : new SilentEviction(map, key, asyncBackup);
         }
 
         @Override
         public MapOperation createDeleteOperation(String map, Data key, boolean withoutWan) {
-            return isPlain(map)
-                    ? new PlainOperations.Delete(map, key)
-                    : super.createDeleteOperation(map, key, withoutWan);
+            return new PlainOperations.Delete(map, key);
         }
 
         /** In a map without a store, a putTransient is a set. */
@@ -140,9 +139,7 @@ final class GridOperations extends MapOperationProviders {
         /** An application's evictAll on a plain map does not come here, because it is a call on all rows. */
         @Override
         public OperationFactory createEvictAllOperationFactory(String map) {
-            return isPlain(map)
-                    ? new BinaryOperationFactory(new EvictAllOperations.Copies(map), service.getNodeEngine())
-                    : super.createEvictAllOperationFactory(map);
+            return new BinaryOperationFactory(new EvictAllOperations.Copies(map), service.getNodeEngine());
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.batch.PendingLoad;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import java.util.concurrent.CompletableFuture;

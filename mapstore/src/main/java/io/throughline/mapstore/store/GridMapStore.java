@@ -18,11 +18,15 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
+import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.hazelcast.speedup.GatheredWrites;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
@@ -69,7 +73,8 @@ public final class GridMapStore
                 GatheredWrites.Store,
                 StoreErrors.Source,
                 StoreArguments.Source,
-                GridRecordStore.Source {
+                GridRecordStore.Source,
+                EntryRecordStore.Source {
 
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
@@ -161,6 +166,11 @@ public final class GridMapStore
     }
 
     @Override
+    public CopyExpiry newExpiry(GridRecordStore records) {
+        return map().newExpiry(records);
+    }
+
+    @Override
     public Serialized open(Serialized value) {
         return map().attempts().open(value);
     }
@@ -188,8 +198,17 @@ public final class GridMapStore
     }
 
     @Override
-    public Object storeAndKeep(Object key, Object value) {
-        return Objects.requireNonNullElse(write(Verb.PUT, key, value), value);
+    public Object storeAndKeep(Object key, TimedWrite write) {
+        return Objects.requireNonNullElse(write(Verb.PUT, key, write), write.value());
+    }
+
+    @Override
+    public void checkLifetime(Object key, Expiry expiry) {
+        try {
+            map().checkLifetime(map().address(Verb.PUT, key), expiry);
+        } catch (RefusedException e) {
+            throw refusals().answer(e);
+        }
     }
 
     /**
@@ -335,6 +354,7 @@ public final class GridMapStore
         try {
             RowAddress row = map.address(verb, key, partition);
             refuseUnopened(row, value);
+            map.checkLifetime(row, timed.expiry());
             if (value != null) {
                 map.features().forEach(feature -> feature.check(verb, row, value));
             }

@@ -2,7 +2,8 @@ package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import org.jspecify.annotations.Nullable;
@@ -10,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** A {@link Feature}'s part in one map. It must be thread-safe, and must not block, because lanes and partition threads call it. */
 public interface MapFeature {
 
-    /** Returns the map's memory in one partition, or null for the usual one. The configuration lets only one feature of a map do this. */
-    default @Nullable GridRecordStore newRecordStore(MapPartition place) {
+    /** Returns how the copies of one partition expire, or null for the usual way. */
+    default @Nullable CopyExpiry newExpiry(GridRecordStore records) {
         return null;
     }
 
     /** Adds to a new record store, before it is used. */
-    default void prepare(GridRecordStore records) {}
+    default void prepare(EntryRecordStore records) {}
 
     /** Checks a value that is about to be stored, or was just loaded. It may throw a {@code RefusedException}. */
     default void check(Verb verb, RowAddress row, Object value) {}

@@ -10,12 +10,16 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
+import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Ownership;
@@ -56,19 +60,22 @@ public final class MapWiring {
     }
 
     GridRecordStore newRecordStore(MapPartition place) {
-        GridRecordStore records = features.stream()
-                .map(feature -> feature.newRecordStore(place))
-                .filter(Objects::nonNull)
-                .reduce((one, other) -> {
-                    throw new IllegalStateException("two features want to hold the entries of map " + table().map());
-                })
-                .orElseGet(() -> new GridRecordStore(place));
+        EntryRecordStore records =
+                new EntryRecordStore(place, table().has(Table.Trait.ROW_ENDS), table().has(Table.Trait.PLAIN));
         features.forEach(feature -> feature.prepare(records));
         if (core.tables().isOutOfService(table().map())) {
             records.refuseWhile(this::outage);
         }
         core.queues().attach(records);
         return records;
+    }
+
+    CopyExpiry newExpiry(GridRecordStore records) {
+        return features.stream()
+                .map(feature -> feature.newExpiry(records))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> new CopyExpiry(records));
     }
 
     OpenedAttempts attempts() {
@@ -127,10 +134,18 @@ public final class MapWiring {
         }
     }
 
-    /** A write to a plain map looks for an expired entry in its row only if a listener would hear of it. */
+    /** @throws RefusedException if the write has a lifetime, and the row cannot expire */
+    void checkLifetime(RowAddress row, Expiry expiry) {
+        if ((expiry.ttlMillis() != TimeToLive.NONE || expiry.maxIdleMillis() != TimeToLive.NONE)
+                && !row.table().has(Table.Trait.ROW_ENDS)) {
+            throw row.lifetimeRefused();
+        }
+    }
+
+    /** A write looks for an expired entry in its row only if a listener would hear of it. */
     Expiry expiryOf(TimedWrite write) {
         Expiry expiry = write.expiry();
-        return table().has(Table.Trait.PLAIN)
+        return table().has(Table.Trait.ROW_ENDS)
                         && expiry.change() == Expiry.Change.WITH_VALUE
                         && !maps.hasExpiryListener(table().map())
                 ? expiry.unheard()

@@ -1,6 +1,6 @@
 package io.throughline.mapstore.feature.combining;
 
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;
@@ -30,7 +30,7 @@ public final class Combining implements Feature, MapFeature {
 
     /** Only a member with our record stores comes here, so no other loads the classes that need Hazelcast's internals. */
     @Override
-    public synchronized void prepare(GridRecordStore records) {
+    public synchronized void prepare(EntryRecordStore records) {
         if (runs == null) {
             runs = new Runs(core);
         }

@@ -6,10 +6,11 @@ import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.hazelcast.correction.record.LocalOperation;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.row.Expiry;
-import io.throughline.mapstore.store.TimedWrite;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ final class ExpireOperation extends LocalOperation {
         List<Data> unread = new ArrayList<>(keys);
         return RoutedStep.step(
                 state -> {
-                    if (state.getRecordStore() instanceof PlainRecordStore records) {
+                    if (state.getRecordStore() instanceof EntryRecordStore records) {
                         unread.removeAll(records.renewalsDueBy(Long.MAX_VALUE).keySet());
                     }
                 },
@@ -55,7 +56,7 @@ final class ExpireOperation extends LocalOperation {
 
             @Override
             public void runStep(State state) {
-                if (!(state.getRecordStore() instanceof ExpiringRecordStore)) {
+                if (!(state.getRecordStore() instanceof EntryRecordStore records && records.rowsExpire())) {
                     return; // SQL has put a row into a pattern's table under the name of a map that has another table.
                 }
                 StoreArguments arguments = StoreArguments.of(mapContainer);

@@ -7,6 +7,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.row.Lifetime;
@@ -48,7 +49,7 @@ final class RowEnds {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         PartitionTask event = new PartitionTask(partition, () -> {
             if (service.getMapServiceContext().getExistingRecordStore(partition, map)
-                    instanceof ExpiringRecordStore store) {
+                    instanceof EntryRecordStore store) {
                 store.rowExpired(keyData, valueData);
             }
         });
@@ -82,6 +83,6 @@ final class RowEnds {
 
     /** Returns the lifetime that Hazelcast's settings give the entries of a plain map. */
     Lifetime lifetimeOf(String map) {
-        return PlainRecordStore.lifetimeOf(engine.getConfig().findMapConfig(map));
+        return EntryRecordStore.lifetimeOf(engine.getConfig().findMapConfig(map));
     }
 }

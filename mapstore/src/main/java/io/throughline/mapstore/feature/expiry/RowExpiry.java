@@ -1,12 +1,9 @@
 package io.throughline.mapstore.feature.expiry;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.store.Feature;
@@ -24,23 +21,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Gives plain maps and those with {@code entry-ttl: row} their record stores, and has each shard's expired rows purged. Thread-safe. */
+/** Has the expired rows of each shard purged, and the rows of idle entries renewed when they are read. Thread-safe. */
 public final class RowExpiry implements Feature {
-
-    private static final Logger log = LoggerFactory.getLogger(RowExpiry.class);
 
     private final MemberCore core;
     private final RowEnds ends;
     private final AwaitedMaps awaited;
     private final Map<String, Renewals> renewals = new ConcurrentHashMap<>();
-    private final Cache<Object, PlainRecordStore.LoadedLife> loadedLives =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     public RowExpiry(MemberCore core) {
         this.core = core;
@@ -56,8 +46,6 @@ public final class RowExpiry implements Feature {
                 .toList();
         if (!tables.isEmpty()) {
             shard.add(new ExpiryPurge(shard.pool(), tables, () -> writablePartitions(shard.name()), ends, awaited));
-        }
-        if (tables.stream().anyMatch(table -> table.has(Table.Trait.PLAIN))) {
             shard.add(renewals.computeIfAbsent(
                     shard.name(), name -> new Renewals(shard.pool(), this::renewalsOf, new RouteFollower(core))));
         }
@@ -77,9 +65,9 @@ public final class RowExpiry implements Feature {
     }
 
     @Override
-    public MapFeature forMap(MapWiring map) {
+    public @Nullable MapFeature forMap(MapWiring map) {
         if (!map.table().config().rowsExpire()) {
-            return new PermanentMap(map.table().config(), new AtomicBoolean());
+            return null;
         }
         awaited.used(map.table().map());
         return new ExpiringMap(map);
@@ -96,26 +84,6 @@ public final class RowExpiry implements Feature {
                 renewals.get(core.lanes().of(row.table().map(), row.partition()).shard()));
     }
 
-    private record PermanentMap(GridMapConfig map, AtomicBoolean warned) implements MapFeature {
-
-        @Override
-        public void prepare(GridRecordStore records) {
-            records.onOwnExpiry(this::warnOnce);
-        }
-
-        private void warnOnce() {
-            if (!warned.get() && !warned.getAndSet(true)) {
-                log.warn(
-                        "A call gave an entry of map {} a time to live or a max-idle time. Only the cached entry expires, so the entry"
-                                + " will come back from its row.{} This is logged once for each map",
-                        map.name(),
-                        map.hasUserTable()
-                                ? ""
-                                : " To let the row expire too, set semantics: plain or entry-ttl: row in throughline.yaml.");
-            }
-        }
-    }
-
     private final class ExpiringMap implements MapFeature {
 
         private final MapWiring map;
@@ -125,11 +93,8 @@ public final class RowExpiry implements Feature {
         }
 
         @Override
-        public GridRecordStore newRecordStore(MapPartition place) {
-            return map.table().has(Table.Trait.PLAIN)
-                    ? new PlainRecordStore(
-                            place, key -> renew(map.table(), key, place.partition()), loadedLives.asMap())
-                    : new ExpiringRecordStore(place);
+        public void prepare(EntryRecordStore records) {
+            records.renewWith(key -> renew(map.table(), key, records.getPartitionId()));
         }
 
         /** Tells the listeners if the write has removed an expired entry. */

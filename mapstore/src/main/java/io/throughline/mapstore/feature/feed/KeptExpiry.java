@@ -2,10 +2,10 @@ package io.throughline.mapstore.feature.feed;
 
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.Clock;
-import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadataImpl;
-import com.hazelcast.map.impl.recordstore.expiry.ExpirySystemImpl;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
@@ -17,29 +17,43 @@ import java.util.concurrent.TimeUnit;
  * <p>Only the getter of an entry's end is changed. Hazelcast 5.7.0 sends the raw fields to backups and in migrations
  * ({@code ExpiryMetadata.write}), so those copies keep the plain time to live.
  */
-final class KeptExpiry extends ExpirySystemImpl {
+final class KeptExpiry extends CopyExpiry {
 
     /** Hazelcast would look through all entries each second, which takes a quarter of a core for a million of them. */
     private static final long BETWEEN_SWEEPS_MILLIS = 30_000;
 
-    private final KeptRecordStore store;
+    private final KeptMap kept;
+    private final int partition;
     private final long ttlMillis;
     private long sweptMillis;
 
-    KeptExpiry(KeptRecordStore store, MapContainer map) {
-        super(store, map, map.getMapServiceContext());
-        this.store = store;
-        this.ttlMillis = TimeUnit.SECONDS.toMillis(map.getMapConfig().getTimeToLiveSeconds());
+    KeptExpiry(GridRecordStore store, KeptMap kept) {
+        super(store);
+        this.kept = kept;
+        this.partition = store.getPartitionId();
+        this.ttlMillis =
+                TimeUnit.SECONDS.toMillis(store.getMapContainer().getMapConfig().getTimeToLiveSeconds());
     }
 
     private long provenMillis() {
-        return store.kept().provenMillis(store.getPartitionId());
+        return kept.provenMillis(partition);
     }
 
     void used(Data key, long now) {
         if (getExpiryMetadata(key) instanceof Times times) {
             times.usedMillis = now;
         }
+    }
+
+    /** Kept entries all end at about the same time, so those that were used longest ago leave first. */
+    @Override
+    public long evictionRank(Data key) {
+        return getExpiryMetadata(key) instanceof Times times ? times.usedMillis : super.evictionRank(key);
+    }
+
+    @Override
+    public boolean keepsCopies() {
+        return true;
     }
 
     @Override
@@ -65,22 +79,19 @@ final class KeptExpiry extends ExpirySystemImpl {
     /** The expiry of one entry. Thread-safe. */
     final class Times extends ExpiryMetadataImpl {
 
+        /** When the entry was last read, loaded or written. */
         private volatile long usedMillis;
+
         private volatile long storeBeganMillis;
 
-        /** An entry that was given its own time to live or max-idle ends with that at the latest. */
         @Override
         public long getExpirationTime() {
             long own = super.getExpirationTime();
             long proven = Math.min(provenMillis(), storeBeganMillis);
-            if (getTtl() != ttlMillis || getMaxIdle() != Long.MAX_VALUE) {
-                return Math.min(own, Math.max(getLastUpdateTime(), proven) + ttlMillis);
-            }
             return Math.max(
                     own,
                     Math.min(
-                            proven + ttlMillis,
-                            own - ttlMillis + store.kept().keepFor().toMillis()));
+                            proven + ttlMillis, own - ttlMillis + kept.keepFor().toMillis()));
         }
 
         /** Hazelcast calls this whenever memory gets a value that was just loaded or written. */
@@ -89,11 +100,6 @@ final class KeptExpiry extends ExpirySystemImpl {
             usedMillis = Clock.currentTimeMillis();
             storeBeganMillis = Long.MAX_VALUE;
             return super.setExpirationTime(expirationTime);
-        }
-
-        /** Returns when the entry was last read, loaded or written. */
-        long usedMillis() {
-            return usedMillis;
         }
 
         /** Tells whether a store has begun whose value memory has not got. */

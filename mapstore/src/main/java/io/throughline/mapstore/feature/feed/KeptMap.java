@@ -1,7 +1,8 @@
 package io.throughline.mapstore.feature.feed;
 
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.table.RowAddress;
 import java.time.Duration;
@@ -23,8 +24,14 @@ record KeptMap(Duration keepFor, IntFunction<String> shardOf, Map<String, TableL
     }
 
     @Override
-    public GridRecordStore newRecordStore(MapPartition place) {
-        return new KeptRecordStore(place, this);
+    public CopyExpiry newExpiry(GridRecordStore records) {
+        return new KeptExpiry(records, this);
+    }
+
+    @Override
+    public void prepare(EntryRecordStore records) {
+        KeptExpiry copies = (KeptExpiry) records.copies();
+        records.addReadListener((store, key, record, now) -> copies.used(key, now));
     }
 
     @Override

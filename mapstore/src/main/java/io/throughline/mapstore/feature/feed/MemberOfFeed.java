@@ -49,12 +49,10 @@ record MemberOfFeed(MemberCore core, MemberShard shard, HeldEntries entries) imp
         return entries().partitionOf(key.toObject());
     }
 
-    /** A query cache of a plain map also has entries of partitions in which the map has not been used. */
+    /** A query cache also has entries of partitions in which the map has not been used. */
     private List<String> mapsOf(Table table, int partition) {
         Set<String> maps = new HashSet<>(entries().mapsIn(partition));
-        if (table.has(Table.Trait.PLAIN)) {
-            maps.addAll(entries().mapsWithQueryCaches());
-        }
+        maps.addAll(entries().mapsWithQueryCaches());
         return maps.stream()
                 .filter(map -> core.config()
                         .map(map)

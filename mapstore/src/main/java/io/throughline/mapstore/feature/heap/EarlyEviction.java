@@ -13,6 +13,7 @@ import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.heap.HeapLimits;
 import java.util.ArrayList;
@@ -194,7 +195,8 @@ final class EarlyEviction {
         storage.mutationTolerantIterator().forEachRemaining(entry -> {
             Data key = entry.getKey();
             if (!store.isLocked(key)) {
-                unlocked.add(new Candidate(key, store.evictionRank(key)));
+                unlocked.add(
+                        new Candidate(key, ((EntryRecordStore) store).copies().evictionRank(key)));
             }
         });
         unlocked.sort(Comparator.comparingLong(Candidate::order));

@@ -11,7 +11,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.feature.heap.EarlyEviction.Held;
 import io.throughline.mapstore.hazelcast.Patches;
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
@@ -130,7 +130,7 @@ public final class HeapGuard implements Feature, MapFeature {
     }
 
     @Override
-    public void prepare(GridRecordStore records) {
+    public void prepare(EntryRecordStore records) {
         records.queueIn(() -> new CountedOperations(this, records.getName(), records.getPartitionId()));
     }
 

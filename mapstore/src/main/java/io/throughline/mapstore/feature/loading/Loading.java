@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.loading;
 
 import io.throughline.mapstore.LoadProgress;
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;
@@ -56,7 +56,7 @@ public final class Loading implements Feature, MapFeature {
     }
 
     @Override
-    public void prepare(GridRecordStore records) {
+    public void prepare(EntryRecordStore records) {
         records.setWholeMaps(loads);
     }
 

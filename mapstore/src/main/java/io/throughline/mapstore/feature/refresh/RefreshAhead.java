@@ -9,9 +9,10 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.store.BackgroundLoads;
-import io.throughline.mapstore.store.EndingValue;
 import io.throughline.mapstore.store.MapFeature;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,7 +80,7 @@ final class RefreshAhead implements MapFeature {
     }
 
     @Override
-    public void prepare(GridRecordStore records) {
+    public void prepare(EntryRecordStore records) {
         records.addReadListener(this::read);
     }
 
@@ -93,9 +94,8 @@ final class RefreshAhead implements MapFeature {
         }
     }
 
-    /** One that was given a time to live of its own ends with that. */
     private boolean isNearItsEnd(ExpiryMetadata expiry, long now) {
-        return expiry.getTtl() == ttlMillis && now - expiry.getLastUpdateTime() >= share * ttlMillis;
+        return now - expiry.getLastUpdateTime() >= share * ttlMillis;
     }
 
     private void refresh(Data key, int partition, Seen seen) {
@@ -115,9 +115,9 @@ final class RefreshAhead implements MapFeature {
     }
 
     private void apply(Data key, int partition, Seen seen, @Nullable EndingValue loaded) {
-        Data row = loaded == null ? null : engine.toData(Serialization.forHazelcast(loaded.value()));
-        long end = loaded == null ? EndingValue.NEVER : loaded.end();
-        RefreshOperation refresh = new RefreshOperation(map, key, seen, row, end, () -> underWay.remove(key));
+        EndingValue row =
+                loaded == null ? null : loaded.withValue(engine.toData(Serialization.forHazelcast(loaded.value())));
+        RefreshOperation refresh = new RefreshOperation(map, key, seen, row, () -> underWay.remove(key));
         refresh.setPartitionId(partition);
         engine.getOperationService().executeOrSend(MapService.SERVICE_NAME, refresh, engine.getThisAddress());
     }

@@ -6,12 +6,12 @@ import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
-import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.operationservice.BackupAwareOperation;
 import com.hazelcast.spi.impl.operationservice.MutatingOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.feature.refresh.RefreshAhead.Seen;
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,17 +26,15 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
     private static final Logger log = LoggerFactory.getLogger(RefreshOperation.class);
 
     private final Seen seen;
-    private final @Nullable Data row;
-    private final long end;
+    private final @Nullable EndingValue row;
     private final Runnable whenEnded;
     private boolean replaced;
 
     /** @param row null where there is none any more */
-    RefreshOperation(String map, Data key, Seen seen, @Nullable Data row, long end, Runnable whenEnded) {
+    RefreshOperation(String map, Data key, Seen seen, @Nullable EndingValue row, Runnable whenEnded) {
         super(map, key);
         this.seen = seen;
         this.row = row;
-        this.end = end;
         this.whenEnded = whenEnded;
         createRecordStoreOnDemand = false; // the map may be destroyed by now
     }
@@ -50,16 +48,16 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
     @Override
     protected void runInternal() {
         RecordStore<?> store = recordStore;
-        replaced = store instanceof GridRecordStore ours && QueuedWrites.noneFor(store, dataKey) && refresh(ours);
+        replaced = store instanceof EntryRecordStore ours && QueuedWrites.noneFor(store, dataKey) && refresh(ours);
     }
 
     /**
      * Renews the entry with its current row, unless the entry has changed since it was read. The new time to live begins at that read. If
-     * the row differs from the entry, listeners see an expiry and a load.
+     * the row differs from the entry, query caches are corrected.
      *
      * @return whether the entry was replaced or removed
      */
-    private boolean refresh(GridRecordStore store) {
+    private boolean refresh(EntryRecordStore store) {
         Record<?> record = store.getRecordOrNull(dataKey, false);
         if (!seen.isStill(record) || store.isLocked(dataKey)) {
             return false;
@@ -68,12 +66,11 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
         if (row != null
                 && mapServiceContext
                         .getValueComparatorOf(store.getInMemoryFormat())
-                        .isEqual(row, record.getValue(), getNodeEngine().getSerializationService())) {
-            store.getExpirySystem().add(dataKey, seen.at(), seen.at());
-            store.rowEndsAt(dataKey, end);
+                        .isEqual(row.value(), record.getValue(), getNodeEngine().getSerializationService())) {
+            store.prolong(dataKey, row, seen.at());
             return false;
         }
-        store.evictExpiredEntryAndPublishExpiryEvent(dataKey, ExpiryReason.TTL, false);
+        store.dropOutdated(dataKey);
         if (row != null) {
             store.onLoadRecord(
                     dataKey,
@@ -81,7 +78,6 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
                     false,
                     getNodeEngine().getThisAddress(),
                     seen.at());
-            store.rowEndsAt(dataKey, end);
         }
         return true;
     }

@@ -21,7 +21,7 @@ record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryEngin
     @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
     public <T extends Result> T execute(Query query, Target target) {
         String map = query.getMapName();
-        if (target.mode() != Target.TargetMode.LOCAL_NODE || !calls.isPlain(map)) {
+        if (target.mode() != Target.TargetMode.LOCAL_NODE || calls.isForMemory(map)) {
             return hazelcasts.execute(query, target);
         }
         repairs.followFills(map);

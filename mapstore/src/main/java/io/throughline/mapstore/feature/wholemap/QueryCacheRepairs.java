@@ -10,7 +10,7 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
-import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.store.MapFeature;
@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Corrects the query caches of plain maps after rows have changed without an event: by a fallback, by a write with an unknown outcome, or by
+ * Corrects query caches after rows have changed without an event: by a fallback, by a write with an unknown outcome, or by
  * SQL that the change feed has seen. Dropping the copy is enough for a get, but a query cache never asks again.
  *
  * <p>A repair that fails is repeated for as long as the map has a query cache. Thread-safe.
@@ -84,7 +84,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     }
 
     @Override
-    public void prepare(GridRecordStore records) {
+    public void prepare(EntryRecordStore records) {
         records.onChangedRows(keys -> rowsChanged(records.getName(), records.getPartitionId(), keys));
         records.onClearedRows(keys -> tellFills(records.getName(), records.getPartitionId(), keys));
     }
@@ -185,6 +185,15 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
      * {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
      */
     private void repair(String map, Set<Integer> partitions, Set<Integer> stale) {
+        if (!calls.seesRows(map)) {
+            var unused = CompletableFuture.runAsync(() -> forget(map, stale), thread)
+                    .exceptionally(failure -> {
+                        warn(map, failure);
+                        stale.forEach(partition -> rowsChanged(map, partition, null));
+                        return null;
+                    });
+            return;
+        }
         Set<Integer> unfilled = ConcurrentHashMap.newKeySet();
         unfilled.addAll(partitions);
         var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))

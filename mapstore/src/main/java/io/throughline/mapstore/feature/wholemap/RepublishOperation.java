@@ -12,16 +12,16 @@ import com.hazelcast.map.impl.querycache.publisher.PublisherRegistry;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.LargeIntegers;
 import io.throughline.mapstore.hazelcast.correction.record.LocalOperation;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
-import io.throughline.mapstore.store.EndingValue;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Reads some rows of a plain map, and tells its query caches what they hold. It waits in the queue of its map and partition, so its events
+ * Reads some rows of a map, and tells its query caches what they hold. It waits in the queue of its map and partition, so its events
  * keep their order among those of writes. Memory and the map's own listeners are not involved.
  */
 final class RepublishOperation extends LocalOperation {

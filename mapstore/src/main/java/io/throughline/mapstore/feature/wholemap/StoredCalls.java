@@ -117,8 +117,8 @@ public final class StoredCalls implements Feature {
             MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions, beforeGets);
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
+            hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, hazelcasts));
             if (hasPlainMaps()) {
-                hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, hazelcasts));
                 unopened.putInto(hooks);
             }
         });
@@ -146,8 +146,8 @@ public final class StoredCalls implements Feature {
     }
 
     @Override
-    public @Nullable MapFeature forMap(MapWiring map) {
-        return map.table().config().isPlain() ? repairs : null;
+    public MapFeature forMap(MapWiring map) {
+        return repairs;
     }
 
     PartitionIdSet ownPartitions() {

@@ -7,7 +7,7 @@ import com.hazelcast.map.impl.query.Result;
 import com.hazelcast.map.impl.query.Target;
 import io.throughline.mapstore.hazelcast.correction.transaction.TransactionMap;
 
-/** The query engine of a member's own maps and of transactions. A query for the local entries means memory, unless the map is plain. */
+/** The query engine of a member's own maps and of transactions. The local entries are the rows of the partitions that it owns. */
 record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements TransactionMap.RowQueries {
 
     @Override
@@ -19,7 +19,7 @@ record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements T
     @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
     public <T extends Result> T execute(Query query, Target target) {
         boolean local = target.mode() == Target.TargetMode.LOCAL_NODE;
-        if (local ? !calls.isPlain(query.getMapName()) : calls.isForMemory(query.getMapName())) {
+        if (calls.isForMemory(query.getMapName())) {
             return hazelcasts.execute(query, target);
         }
         PartitionIdSet partitions = local ? calls.ownPartitions() : target.partitions();

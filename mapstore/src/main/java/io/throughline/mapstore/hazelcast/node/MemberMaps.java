@@ -13,10 +13,12 @@ import com.hazelcast.map.impl.PartitionContainer;
 import com.hazelcast.map.impl.nearcache.invalidation.UuidFilter;
 import com.hazelcast.map.impl.operation.IsPartitionLoadedOperationFactory;
 import com.hazelcast.map.impl.operation.LoadAllOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.eventservice.EventFilter;
 import com.hazelcast.spi.impl.eventservice.EventRegistration;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import java.util.ArrayList;
@@ -101,35 +103,24 @@ public final class MemberMaps {
         return engine.getPartitionService().getPartitionId(engine.toData(Serialization.forHazelcast(key)));
     }
 
-    /** Asks the key's owner, and waits for the answer. {@code IMap.getEntryView} would deserialize the value. */
+    /** Asks the key's owner, and waits for the answer. {@code IMap.getEntryView} would load the row and deserialize the value. */
     public boolean isInMemory(String map, Object key) {
         Data data = engine.toData(key);
+        MapOperation view = context().getMapOperationProvider(map).createGetEntryViewOperation(map, data);
+        view.setThreadId(CopyEviction.THREAD_ID);
         return engine.getOperationService()
-                        .invokeOnPartition(
-                                MapService.SERVICE_NAME,
-                                context().getMapOperationProvider(map).createGetEntryViewOperation(map, data),
-                                partitionOf(data))
+                        .invokeOnPartition(MapService.SERVICE_NAME, view, partitionOf(data))
                         .joinInternal()
                 != null;
     }
 
     /** Drops a map's unlocked copies on all members, and waits for that. {@code IMap.evictAll} would delete the rows of a plain map. */
     public void dropCopies(String map) {
-        int evicted = engine
-                .getOperationService()
-                .<Integer>invokeOnAllPartitionsAsync(
+        engine.getOperationService()
+                .invokeOnAllPartitionsAsync(
                         MapService.SERVICE_NAME,
                         context().getMapOperationProvider(map).createEvictAllOperationFactory(map))
-                .join()
-                .values()
-                .stream()
-                .mapToInt(Integer::intValue)
-                .sum();
-        if (evicted > 0) {
-            context()
-                    .getMapEventPublisher()
-                    .publishMapEvent(engine.getThisAddress(), map, EntryEventType.EVICT_ALL, evicted);
-        }
+                .join();
     }
 
     /** Asks a partition's owner to load the keys that it lacks. The future completes when the load has begun. */

@@ -7,7 +7,7 @@ import com.hazelcast.map.impl.operation.EvictAllOperation;
 import com.hazelcast.nio.serialization.DataSerializableFactory;
 
 /**
- * The two meanings of {@code evictAll} in one partition of a plain map. Hazelcast's own operation fits neither, because it keeps the rows
+ * The two meanings of {@code evictAll} in one partition of a stored map. Hazelcast's own operation fits neither, because it keeps the rows
  * and yet empties query caches. Hazelcast finds this class as a service.
  */
 public final class EvictAllOperations implements DataSerializerHook {

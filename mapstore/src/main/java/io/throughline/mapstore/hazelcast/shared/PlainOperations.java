@@ -11,7 +11,7 @@ import com.hazelcast.nio.serialization.DataSerializableFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations that an application's {@code delete} and {@code evict} become on a plain map. Hazelcast finds this class as a service.
+ * The operations that an application's {@code delete} becomes on any stored map, and its {@code evict} on a plain map. Hazelcast finds this class as a service.
  *
  * <p><b>Hazelcast's own {@code EvictOperation} never deletes a row</b>, whoever sends it. Members of every release use it to drop a copy.
  * An eviction that deletes is therefore another class.

@@ -8,6 +8,7 @@ import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.table.Fingerprint;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +78,10 @@ public record StoreArguments(MapServiceContext service, Source store) {
         List<Column> typedColumns();
 
         /** Stores a value, and returns what memory has to hold for it. */
-        Object storeAndKeep(Object key, Object value);
+        Object storeAndKeep(Object key, TimedWrite write);
+
+        /** Throws if the write has a lifetime, and the map's rows cannot expire. */
+        void checkLifetime(Object key, Expiry expiry);
 
         /** Begins to store values, and to remove the keys that have null, in the rows that meet their conditions. */
         BulkStore beginStoreAll(Map<Object, @Nullable Object> entries, Conditions conditions);

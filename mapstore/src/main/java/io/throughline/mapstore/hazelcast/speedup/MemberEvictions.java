@@ -16,7 +16,6 @@ import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -138,7 +137,7 @@ public final class MemberEvictions implements ClientMessages.Link {
     }
 
     /** Hazelcast's eviction, together with the answers that wait for it. */
-    private final class Eviction extends EvictOperation implements WatchedEviction {
+    private final class Eviction extends EvictOperation {
 
         private final MapKey entry;
         private final List<Waiter> waiters = new ArrayList<>(1);
@@ -181,8 +180,7 @@ public final class MemberEvictions implements ClientMessages.Link {
         }
 
         /** The thread that calls this is also the only one that joins. */
-        @Override
-        public synchronized void copyDropped() {
+        private synchronized void copyDropped() {
             notRunYet.remove(entry, this);
             waiters.forEach(waiter -> waiter.answer().awaitsOnlyBackups(waiter.index()));
         }

@@ -7,6 +7,7 @@ import com.hazelcast.internal.services.ServiceNamespace;
 import com.hazelcast.internal.services.ServiceNamespaceAware;
 import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MultipleEntryBackupOperation;
 import com.hazelcast.map.impl.operation.PutAllBackupOperation;
@@ -118,7 +119,10 @@ final class Backups {
         // Events go first here, because the answer wakes other operations, which may expire the entry that an event is
         // about.
         try {
-            operation.afterRunInternal();
+            // Hazelcast's eviction only drops a copy here, which is no event.
+            if (!(operation instanceof EvictOperation)) {
+                operation.afterRunInternal();
+            }
         } catch (RuntimeException failedInterceptor) {
             operation.logError(failedInterceptor);
         }

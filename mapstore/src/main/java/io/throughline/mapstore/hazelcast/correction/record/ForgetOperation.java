@@ -56,15 +56,7 @@ public final class ForgetOperation extends LocalOperation implements SplitBrainP
             Storage<?, ?> storage = recordStore.getStorage();
             storage.mutationTolerantIterator().forEachRemaining(entry -> keys.add(entry.getKey()));
         }
-        for (Data key : keys) {
-            Object value = recordStore.evict(key, false);
-            if (value != null) {
-                ((GridRecordStore) recordStore).announceDropped(key, value);
-                if (!everything) {
-                    invalidateNearCache(key); // The record store does that for an absent key.
-                }
-            }
-        }
+        keys.forEach(key -> recordStore.evict(key, false));
         if (!onlyCopiesAreOld && recordStore instanceof GridRecordStore store) {
             store.rowsChanged(everything ? null : keys);
         }

@@ -19,7 +19,6 @@ import com.hazelcast.map.impl.record.RecordFactory;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import com.hazelcast.map.impl.recordstore.JsonMetadataStore;
 import com.hazelcast.map.impl.recordstore.Storage;
-import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.operationservice.OperationService;
 import com.hazelcast.wan.impl.CallerProvenance;
@@ -32,6 +31,7 @@ import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.RowComparator;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.row.Expiry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +43,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -55,15 +54,13 @@ import org.jspecify.annotations.Nullable;
  * What a member holds of one map in one partition, as owner or as backup. Every way into memory and out of it leads through here,
  * whoever has sent the operation: a client, another member, an older one, an entry processor.
  *
- * <p>Hazelcast's own (5.7.0) takes a time to live of 0 for one without end, so that what SQL changes is never seen; and a delete that
- * has waited for its shard ends in a NullPointerException where the entry has expired meanwhile.
- *
- * <p>A feature that changes how long entries live extends this class. Other features add themselves before the record store is used.
+ * <p>This class mends the faults of Hazelcast's own (5.7.0). Its only subclass, {@code EntryRecordStore}, decides how long entries live and who
+ * hears of them. Features add themselves before the record store is used.
  *
  * <p>As thread-safe as Hazelcast's.
  */
 @SuppressWarnings("rawtypes") // as Hazelcast's
-public class GridRecordStore extends DefaultRecordStore {
+public abstract class GridRecordStore extends DefaultRecordStore {
 
     /** A map store that chooses its record stores. */
     public interface Source {
@@ -84,9 +81,6 @@ public class GridRecordStore extends DefaultRecordStore {
         Step<?> firstStep(State state, Step<?> ordinary, Route route);
     }
 
-    /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
-    private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
-
     /** An entry that has less time left may expire between two looks at it. */
     private static final long SURELY_THERE_MILLIS = 200;
 
@@ -97,20 +91,13 @@ public class GridRecordStore extends DefaultRecordStore {
     private @Nullable WholeMaps wholeMaps;
     private Shortcut shortcut = (state, ordinary, route) -> ordinary;
     private Runnable onNestedCall = () -> {};
-    private Runnable onOwnExpiry = () -> {};
     private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
     private Consumer<List<Data>> onClearedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
     private Consumer<Data> onWrite = key -> {};
 
-    /** While the rows of a bulk load enter memory, their time to live begins no later than this. */
-    private long latestBeginning = Long.MAX_VALUE;
-
-    /** When the last of the entries ends that were given a longer time to live than the map's. */
-    private long latestOwnEnd;
-
-    public GridRecordStore(MapPartition place) {
+    protected GridRecordStore(MapPartition place) {
         super(
                 place.map(),
                 place.partition(),
@@ -291,8 +278,8 @@ public class GridRecordStore extends DefaultRecordStore {
         return true;
     }
 
-    /** Gives a row a new end, and leaves its value alone. By default, rows have no end. */
-    protected void storeEnd(Data key, long ttl, long maxIdle) {}
+    /** Gives a row a new end, and leaves its value alone. */
+    protected abstract void storeEnd(Data key, long ttl, long maxIdle);
 
     Shortcut shortcut() {
         return shortcut;
@@ -301,11 +288,6 @@ public class GridRecordStore extends DefaultRecordStore {
     public void addReadListener(ReadListener listener) {
         readListeners =
                 Stream.concat(readListeners.stream(), Stream.of(listener)).toList();
-    }
-
-    /** Sets who is told when a call gives an entry a time to live or a max-idle time. */
-    public void onOwnExpiry(Runnable listener) {
-        onOwnExpiry = listener;
     }
 
     /** Sets who is told of {@link #rowsChanged}. */
@@ -336,12 +318,6 @@ public class GridRecordStore extends DefaultRecordStore {
         return !isLoaded() && !queue().isEmpty() && queue().iterator().next() instanceof GivenKeys.Load;
     }
 
-    private void noteExpiry(long ttl, long maxIdle, boolean backup) {
-        if (!backup && ((ttl > 0 && ttl < NO_END) || (maxIdle > 0 && maxIdle < NO_END))) {
-            onOwnExpiry.run();
-        }
-    }
-
     /** Sets who loads the whole map. Hazelcast asks that of the owner of the partition of the map's name. */
     public void setWholeMaps(WholeMaps loads) {
         wholeMaps = loads;
@@ -352,13 +328,11 @@ public class GridRecordStore extends DefaultRecordStore {
      *
      * @param usual the route that {@link Corrections} has chosen
      */
-    protected @Nullable Route route(@Nullable Route usual, State state) {
-        return usual;
-    }
+    protected abstract @Nullable Route route(@Nullable Route usual, State state);
 
     /** Returns what the map's store is given for a value that is written with these times. */
-    protected Object forStore(Object value, long ttl, long maxIdle) {
-        return value;
+    protected final TimedWrite forStore(Object value, long ttl, long maxIdle) {
+        return new TimedWrite(value, expiryOf(ttl, maxIdle, false));
     }
 
     /**
@@ -366,32 +340,18 @@ public class GridRecordStore extends DefaultRecordStore {
      *
      * @param keepsEnd whether an entry processor has changed an existing entry by {@code setValueWithoutChangingExpiryTime}
      */
-    public Expiry expiryOf(long ttl, long maxIdle, boolean keepsEnd) {
-        return Expiry.NONE;
-    }
+    public abstract Expiry expiryOf(long ttl, long maxIdle, boolean keepsEnd);
 
     /** Returns what a call must wait for before its first step, away from the partition thread. */
-    protected @Nullable Runnable waitOf(State call) {
-        return null;
-    }
+    protected abstract @Nullable Runnable waitOf(State call);
 
-    /** Tells whether this call has to wait or would be refused, so that no {@link Shortcut} may store for it. */
+    /** Tells whether this call has to wait, so that no {@link Shortcut} may store for it. */
     public boolean holdsBack(State call) {
-        return false;
+        return waitOf(call) != null;
     }
 
     /** Tells whether {@link #route} makes a set load an entry that is not in memory. */
-    public boolean setsLoad() {
-        return false;
-    }
-
-    /** Called with the end of a row that has just been read. By default, rows have no end. */
-    public void rowEndsAt(Data key, long end) {}
-
-    /** When memory is short, the entries with the lowest rank leave first. By default, those are the next to expire. */
-    public long evictionRank(Data key) {
-        return expirySystem.getExpiryMetadata(key).getExpirationTime();
-    }
+    public abstract boolean setsLoad();
 
     /** Returns the record store of an operation's current step. It is a new one after the map has been destroyed. */
     static GridRecordStore of(State state) {
@@ -500,23 +460,6 @@ public class GridRecordStore extends DefaultRecordStore {
         return found;
     }
 
-    /**
-     * Hazelcast passes these rows through {@code interceptPut}, although they are its results. It also counts their time to live from
-     * after the load, so a late answer would outlast the member's lease (docs/internals/write-path.md). It does neither for a single load.
-     */
-    @Override
-    public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
-        if (hasInterceptors()) {
-            return putEachLoaded(keysAndLoaded, caller);
-        }
-        latestBeginning = beforeLoad();
-        try {
-            return super.putAndGetLoadedEntries(keysAndLoaded, caller);
-        } finally {
-            latestBeginning = Long.MAX_VALUE;
-        }
-    }
-
     void turnBegins(long now) {
         queue().turnBegins(now);
     }
@@ -525,9 +468,14 @@ public class GridRecordStore extends DefaultRecordStore {
         return queue().isEmpty() ? getNow() : queue().turnBegan();
     }
 
-    /** Treats each of the rows like the result of a single load. */
+    /**
+     * Treats each of the rows like the result of a single load. Hazelcast would pass them through {@code interceptPut}, although they are its
+     * results. It would also count their time to live from after the load, so a late answer would outlast the member's lease
+     * (docs/internals/write-path.md).
+     */
+    @Override
     @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
-    protected final Map<Data, Object> putEachLoaded(List keysAndLoaded, Address caller) {
+    public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
         Map<Data, Object> entries = new HashMap<>();
         for (int index = 0; index < keysAndLoaded.size(); index += 2) {
             Data key = (Data) keysAndLoaded.get(index);
@@ -664,10 +612,13 @@ public class GridRecordStore extends DefaultRecordStore {
         }
     }
 
-    /** Hazelcast lets no locked entry expire. But SQL and direct writes ignore locks, so a lock does not prove a copy current. */
+    /**
+     * Hazelcast lets no locked entry expire, but SQL and direct writes ignore locks. It also keeps a backup's copy for ten more seconds, but no
+     * copy may outlive its row.
+     */
     @Override
     public ExpiryReason hasExpired(Data key, long now, boolean backup) {
-        return expirySystem.hasExpired(key, now, backup);
+        return expirySystem.hasExpired(key, now, false);
     }
 
     /** Hazelcast's sweep skips locked keys. Near Caches and query caches keep a value until they hear that it has expired. */
@@ -690,15 +641,6 @@ public class GridRecordStore extends DefaultRecordStore {
         return CopyEviction.passesLocks(threadId) || super.canAcquireLock(key, caller, threadId);
     }
 
-    private static boolean isEndless(long ttl) {
-        return ttl == 0 || ttl >= NO_END;
-    }
-
-    /** {@code UNSET} has Hazelcast take the map's own. */
-    private static long orUnset(long time, long ttl) {
-        return isEndless(ttl) ? Record.UNSET : time;
-    }
-
     @Override
     public Record putMemory(
             Record record,
@@ -710,15 +652,10 @@ public class GridRecordStore extends DefaultRecordStore {
             long now,
             EntryEventType type,
             boolean backup) {
-        noteExpiry(ttl, maxIdle, backup);
         if (type != EntryEventType.LOADED) {
             onWrite.accept(key);
         }
-        long begins = Math.min(now, latestBeginning);
-        Record put = super.putMemory(
-                record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), begins, type, backup);
-        noteEnd(key, ttl);
-        return put;
+        return super.putMemory(record, key, oldValue, ttl, maxIdle, expiryTime, now, type, backup);
     }
 
     @Override
@@ -733,44 +670,8 @@ public class GridRecordStore extends DefaultRecordStore {
             long expiryTime,
             long now,
             boolean backup) {
-        noteExpiry(ttl, maxIdle, backup);
         onWrite.accept(key);
-        Object updated = super.updateMemory(
-                record,
-                key,
-                oldValue,
-                newValue,
-                changeExpiry,
-                orUnset(ttl, ttl),
-                maxIdle,
-                orUnset(expiryTime, ttl),
-                now,
-                backup);
-        noteEnd(key, ttl);
-        return updated;
-    }
-
-    /** Of a partition that comes from another member, which may be an older one. */
-    @Override
-    public Record putOrUpdateReplicatedRecord(
-            Data key, Record replicated, ExpiryMetadata expiry, boolean indexesMustBePopulated, long now) {
-        Record record = super.putOrUpdateReplicatedRecord(key, replicated, expiry, indexesMustBePopulated, now);
-        if (isEndless(expiry.getTtl())) {
-            getExpirySystem().add(key, now, now);
-        }
-        noteEnd(key, expiry.getTtl());
-        return record;
-    }
-
-    private void noteEnd(Data key, long ttl) {
-        if (ttl > ttlOfMap()) {
-            latestOwnEnd =
-                    Math.max(latestOwnEnd, expirySystem.getExpiryMetadata(key).getExpirationTime());
-        }
-    }
-
-    private long ttlOfMap() {
-        return TimeUnit.SECONDS.toMillis(mapContainer.getMapConfig().getTimeToLiveSeconds());
+        return super.updateMemory(record, key, oldValue, newValue, changeExpiry, ttl, maxIdle, expiryTime, now, backup);
     }
 
     /**
@@ -779,51 +680,39 @@ public class GridRecordStore extends DefaultRecordStore {
      *
      * <p>The queue must be quiet, because a load or a store may have met the row before its change.
      * A load outside the queue sees the new stamp. The backups are not told: a copy that only they have ends within the map's time to live,
-     * as the writer's overlay does. That does not hold for an entry with a longer one, so its partition's evictions all take an operation.
+     * as the writer's overlay does.
      */
     public boolean evictIfAbsent(Data key) {
-        if (!isQuietFor(key) || storage.containsKey(key) || latestOwnEnd > getNow() + ttlOfMap()) {
+        if (!isQuietFor(key) || storage.containsKey(key)) {
             return false;
         }
         advanceChangeStamp();
-        absentKeyEvicted(key);
+        invalidateNearCaches(key);
+        rowsChanged(List.of(key));
         return true;
     }
 
-    /** Tells those who may remember that the key is absent, as an operation would. */
-    protected void absentKeyEvicted(Data key) {
-        invalidateNearCaches(key);
-    }
-
     /**
-     * A key is evicted because its row has changed. Hazelcast tells Near Caches only if the entry was in memory, but they also remember
-     * that a key is absent.
+     * Drops a copy, and tells only Near Caches, which also remember that a key is absent. Hazelcast would call {@code interceptRemove}, whose
+     * veto would fail the get that finds the copy expired.
      */
     @Override
     public @Nullable Object evict(Data key, boolean backup) {
-        Record record = hasInterceptors() ? storage.get(key) : null;
+        Record record = storage.get(key);
         if (record != null) {
-            // The row stays. Hazelcast would call interceptRemove, whose veto would fail the get that finds the entry
-            // expired.
             removeOrEvictEntry(key, record, true, backup);
-            return record.getValue();
         }
-        Object value = super.evict(key, backup);
-        if (value == null && !backup) {
+        if (!backup) {
             invalidateNearCaches(key);
         }
-        return value;
+        return record == null ? null : record.getValue();
     }
 
-    /** Drops a copy that differs from its row. Without the event, a query cache would keep the entry for ever. */
+    /** Drops a copy that differs from its row, or notes that the row of an absent key has been found. */
     public void dropOutdated(Data key) {
-        evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.NOT_EXPIRED, false);
-        invalidateNearCaches(key);
-    }
-
-    /** Tells listeners that Throughline has dropped a copy, because its row has changed. */
-    public void announceDropped(Data key, Object value) {
-        mapEventPublisher.publishEvent(thisAddress, name, EntryEventType.EVICTED, key, value, null);
+        if (evict(key, false) != null) {
+            rowsChanged(List.of(key));
+        }
     }
 
     /** @param key null for all keys of the map, because Hazelcast has no invalidation for one partition */

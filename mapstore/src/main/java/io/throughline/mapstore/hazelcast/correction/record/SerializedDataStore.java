@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands serialized keys and values to a map's store. Hazelcast's own {@link WriteThroughStore} deserializes them first, for which a member
- * would need the application's classes. For a user's table, this class also passes the row that a put has produced on to memory.
+ * would need the application's classes.
  * Thread-safe.
  */
 @SuppressWarnings({"rawtypes", "unchecked"}) // as Hazelcast's
@@ -36,13 +36,6 @@ final class SerializedDataStore extends WriteThroughStore {
         if (StoreArguments.of(map).needConversion()) {
             MapHooks.replaceDataStore(records, new SerializedDataStore(map));
         }
-    }
-
-    /** Returns the value that goes into memory. */
-    @Override
-    public Object add(Data key, Object value, long expirationTime, long now, UUID transaction) {
-        Object kept = arguments.store().storeAndKeep(arguments.key(key), arguments.value(value));
-        return forHazelcast(kept);
     }
 
     @Override

@@ -21,12 +21,16 @@ import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.RowComparator;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.row.Expiry;
+import io.throughline.mapstore.row.TimeToLive;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -85,6 +89,20 @@ public final class TransactionMap extends TransactionalMapProxy {
         return tx.isOriginatedFromClient()
                 && tx.getTransactionType() == TransactionType.ONE_PHASE
                 && valueMap.containsKey(mapServiceContext.toData(key, partitionStrategy));
+    }
+
+    /** A lifetime that is refused at the commit would leave the transaction's other writes stored. */
+    @Override
+    public Object put(Object key, Object value, long ttl, TimeUnit unit) {
+        long millis = TimeToLive.ofHazelcast(unit.toMillis(ttl));
+        if (millis != TimeToLive.NONE) {
+            StoreArguments arguments = StoreArguments.of(mapServiceContext.getMapContainer(name));
+            Data data = mapServiceContext.toData(Objects.requireNonNull(key, "key can't be null"), partitionStrategy);
+            arguments
+                    .store()
+                    .checkLifetime(arguments.key(data), new Expiry(Expiry.Change.WITH_VALUE, millis, TimeToLive.NONE));
+        }
+        return super.put(key, value, ttl, unit);
     }
 
     @Override

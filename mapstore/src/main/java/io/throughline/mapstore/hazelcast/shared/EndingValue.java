@@ -1,4 +1,4 @@
-package io.throughline.mapstore.store;
+package io.throughline.mapstore.hazelcast.shared;
 
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
@@ -28,6 +28,10 @@ public record EndingValue(Object value, long end, Lifetime lifetime, long writte
                 HazelcastRuntime.clockMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - load.askedNanos());
         long end = times.leftMillis() == TimeToLive.NONE ? NEVER : asked + times.leftMillis();
         return new EndingValue(value, end, times.lifetime(), asked - times.ageMillis());
+    }
+
+    public EndingValue withValue(Object other) {
+        return new EndingValue(other, end, lifetime, written);
     }
 
     /** Takes anything that a store can return as a value. */

@@ -1,4 +1,4 @@
-package io.throughline.mapstore.feature.expiry;
+package io.throughline.mapstore.hazelcast.entries;
 
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.BasePutOperation;
@@ -41,7 +41,7 @@ final class RenewalWait {
     /** Returns what the operation must run first, away from the partition thread. That is nearly always null. */
     static @Nullable Runnable of(State state) {
         Map<Data, CompletableFuture<?>> due =
-                ((PlainRecordStore) state.getRecordStore()).renewalsDueBy(state.getNow() + SOON_MILLIS);
+                ((EntryRecordStore) state.getRecordStore()).renewalsDueBy(state.getNow() + SOON_MILLIS);
         if (due.isEmpty()) {
             return null;
         }

@@ -1,23 +1,54 @@
-package io.throughline.mapstore.feature.expiry;
+package io.throughline.mapstore.hazelcast.entries;
 
-import com.hazelcast.map.impl.MapContainer;
-import com.hazelcast.map.impl.recordstore.RecordStore;
+import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadataImpl;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystemImpl;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.row.Lifetime;
+import io.throughline.mapstore.row.TimeToLive;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets entries expire to the millisecond. Hazelcast 5.7.0 rounds an entry's end down to a whole second, and answers a get with null if
+ * Lets the copies in memory expire to the millisecond. Hazelcast 5.7.0 rounds an entry's end down to a whole second, and answers a get with null if
  * the entry that it has just loaded is past that. A row would then look absent during its last second.
  *
  * <p>Backups and migrations still carry the rounded end, so those copies leave a little earlier.
  */
-final class ExactExpiry extends ExpirySystemImpl {
+public class CopyExpiry extends ExpirySystemImpl {
 
-    ExactExpiry(RecordStore<?> store, MapContainer map) {
-        super(store, map, map.getMapServiceContext());
+    /**
+     * A copy takes only Hazelcast's own times to another member. This max-idle time, which is the longest that Hazelcast can hold, tells that
+     * member that reads need not renew the row.
+     */
+    private static final long NEVER_IDLE = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE - 1);
+
+    public CopyExpiry(GridRecordStore store) {
+        super(store, store.getMapContainer(), store.getMapContainer().getMapServiceContext());
+    }
+
+    /** When memory is short, the copies with the lowest rank leave first. By default, those are the next to expire. */
+    public long evictionRank(Data key) {
+        return getExpiryMetadata(key).getExpirationTime();
+    }
+
+    /** Tells whether a copy can stay for longer than the map's time to live. */
+    public boolean keepsCopies() {
+        return false;
+    }
+
+    @Nullable
+    Times times(Data key) {
+        return getExpiryMetadata(key) instanceof Times times ? times : null;
+    }
+
+    /** @param written when the row's time to live began */
+    void rowLives(Data key, Lifetime lifetime, long written, long end) {
+        Times times = times(key);
+        if (times != null) {
+            times.rowLives(lifetime, written, end);
+        }
     }
 
     @Override
@@ -55,14 +86,14 @@ final class ExactExpiry extends ExpirySystemImpl {
             return rowEnd;
         }
 
-        void rowEndsAt(long end) {
+        private void rowLives(Lifetime known, long since, long end) {
             setExpirationTime(Math.min(copyEnd, end));
             rowEnd = end;
-        }
-
-        void rowLives(Lifetime known, long since) {
             lifetime = known.equals(Lifetime.ENDLESS) ? Lifetime.ENDLESS : known;
             written = since;
+            if (known.maxIdleMillis() == TimeToLive.NONE && getMaxIdle() == Long.MAX_VALUE) {
+                setMaxIdle(NEVER_IDLE);
+            }
         }
 
         /** Returns null for a copy that has come from another member. */
@@ -78,7 +109,7 @@ final class ExactExpiry extends ExpirySystemImpl {
         /** Notes a read, and tells whether it must move the row's end. The copy keeps its own end, because that write may fail. */
         boolean renewsRow(long now) {
             if (lifetime == null) {
-                return true;
+                return getMaxIdle() != NEVER_IDLE;
             }
             if (!lifetime.needsRenewal(written, rowEnd, now)) {
                 return false;

@@ -1,4 +1,4 @@
-package io.throughline.mapstore.feature.expiry;
+package io.throughline.mapstore.hazelcast.entries;
 
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.EntryView;
@@ -11,8 +11,10 @@ import com.hazelcast.map.impl.operation.GetAllOperation;
 import com.hazelcast.map.impl.operation.GetEntryViewOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
+import com.hazelcast.map.impl.operation.PutTransientOperation;
 import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.SetTtlOperation;
 import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.GetOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
@@ -24,23 +26,37 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
+import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
-import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The steps that keep the answers and events of a plain map from depending on what is in memory. */
-final class PlainRoute {
+/** The steps that keep the answers and events of a map from depending on what is in memory. */
+final class EntryRoute {
 
-    private PlainRoute() {}
+    private static final Set<String> UNREADABLE = Stream.of(
+                    ErrorCode.ROW_DAMAGED,
+                    ErrorCode.SCHEMA_MISSING,
+                    ErrorCode.VALUE_TYPE,
+                    ErrorCode.VALUE_TOO_LARGE,
+                    ErrorCode.VALUE_TEXT_INVALID,
+                    ErrorCode.VALUE_JSON_INVALID)
+            .map(ErrorCode::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private EntryRoute() {}
 
     static @Nullable Route around(@Nullable Route usual, State state) {
         Route own = of(state);
@@ -53,27 +69,41 @@ final class PlainRoute {
             return records(state).setsLoad() ? withOldValue(state) : null;
         }
         if (operation instanceof EvictOperation) {
-            // An application's evict is another operation (PlainOperations).
-            return step ->
-                    step == UtilSteps.DIRECT_RUN_STEP ? RoutedStep.instead(step, PlainRoute::dropOutdatedCopy) : step;
+            // This only drops a copy. On a plain map, an application's evict is another operation.
+            return afterRun(List.of(state.getKey()));
+        }
+        if (operation instanceof EvictAllOperations.Copies) {
+            return afterRun(null);
+        }
+        if (operation instanceof SetTtlOperation && !records(state).rowsExpire()) {
+            return once(
+                    step -> true,
+                    step -> RoutedStep.step(
+                            same -> records(state).storeEnd(state.getKey(), state.getTtl(), state.getMaxIdle()), step));
+        }
+        if (operation instanceof PutTransientOperation
+                && records(state).copies().keepsCopies()) {
+            return step -> RoutedStep.step(EntryRoute::refuseTransient, null);
         }
         if (operation instanceof PlainOperations.Evict && records(state).hasInterceptors()) {
             return withStoredValue(state);
         }
         if (operation instanceof PlainOperations.Delete) {
-            return step -> step == RemoveOpSteps.LOAD ? unlessDamaged(step, DeleteOpSteps.DELETE, state) : step;
+            // A delete is stored even if it finds no row, so that no earlier write with an unknown outcome can appear
+            // after it.
+            return step -> step == RemoveOpSteps.LOAD ? loadForEvent(step, DeleteOpSteps.DELETE, state) : step;
         }
-        if (operation instanceof GetEntryViewOperation) {
+        if (operation instanceof GetEntryViewOperation && operation.getThreadId() != CopyEviction.THREAD_ID) {
             return step -> stepOfView(step, state);
         }
         if (operation instanceof PutIfAbsentOperation || operation instanceof ReplaceIfSameOperation) {
             // Without a store, these calls use an entry even if they leave it as it is.
             return once(
                     step -> step == UtilSteps.FINAL_STEP && state.isStopExecution(),
-                    step -> RoutedStep.step(PlainRoute::useIfPresent, step));
+                    step -> RoutedStep.step(EntryRoute::useIfPresent, step));
         }
-        if (operation instanceof GetAllOperation) {
-            return once(step -> step == UtilSteps.FINAL_STEP, step -> RoutedStep.step(PlainRoute::useLoaded, step));
+        if (operation instanceof GetAllOperation && records(state).rowsExpire()) {
+            return once(step -> step == UtilSteps.FINAL_STEP, step -> RoutedStep.step(EntryRoute::useLoaded, step));
         }
         return null;
     }
@@ -84,8 +114,8 @@ final class PlainRoute {
         return step -> matches.test(step) && !done.getAndSet(true) ? replacement.inPlaceOf(step) : step;
     }
 
-    private static PlainRecordStore records(State state) {
-        return (PlainRecordStore) state.getRecordStore();
+    private static EntryRecordStore records(State state) {
+        return (EntryRecordStore) state.getRecordStore();
     }
 
     /** A set does not load by itself, unless the map has interceptors. */
@@ -94,7 +124,7 @@ final class PlainRoute {
                 step -> step == PutOpSteps.PROCESS
                         && state.getOldValue() == null
                         && !records(state).hasInterceptors(),
-                step -> unlessDamaged(PutOpSteps.LOAD, step, state));
+                step -> loadForEvent(PutOpSteps.LOAD, step, state));
         return step -> {
             if (step == PutOpSteps.STORE) {
                 state.setEntryEventType(state.getOldValue() == null ? EntryEventType.ADDED : EntryEventType.UPDATED);
@@ -103,24 +133,25 @@ final class PlainRoute {
         };
     }
 
-    /** A set or a delete loads only for its event, and must stay the way to get rid of a damaged row. Such a row counts as absent. */
-    private static IMapOpStep unlessDamaged(IMapOpStep load, IMapOpStep otherwise, State state) {
-        AtomicBoolean damaged = new AtomicBoolean();
+    /**
+     * A set or a delete loads only for its event and its answer, and must stay the way to get rid of a row that the map cannot hold. Such a row
+     * counts as absent.
+     */
+    private static IMapOpStep loadForEvent(IMapOpStep load, IMapOpStep ifAbsent, State state) {
         return RoutedStep.waiting(
                 () -> {
                     try {
                         load.runStep(state);
                     } catch (HazelcastException failure) {
                         if (CodedMessage.of(failure)
-                                .filter(coded -> coded.code().equals(ErrorCode.ROW_DAMAGED.name()))
+                                .filter(coded -> UNREADABLE.contains(coded.code()))
                                 .isEmpty()) {
                             throw failure;
                         }
-                        damaged.set(true);
                         records(state).rowsChanged(List.of(state.getKey()));
                     }
                 },
-                () -> damaged.get() ? otherwise : load.nextStep(state));
+                () -> state.getOldValue() == null ? ifAbsent : load.nextStep(state));
     }
 
     /** Hazelcast shows an evicted value to {@code interceptRemove}, but ignores the result. */
@@ -143,12 +174,24 @@ final class PlainRoute {
         };
     }
 
-    private static void dropOutdatedCopy(State state) {
-        dropCopy(state);
-        if (state.getOperation() instanceof WatchedEviction watched) {
-            watched.copyDropped();
-        }
-        records(state).rowsChanged(List.of(state.getKey()));
+    /**
+     * Copies are dropped because their rows may have changed, which query caches must learn too.
+     *
+     * @param keys null for all keys of the partition
+     */
+    private static Route afterRun(@Nullable List<Data> keys) {
+        return step -> step != UtilSteps.DIRECT_RUN_STEP
+                ? step
+                : RoutedStep.instead(step, state -> {
+                    step.runStep(state);
+                    records(state).rowsChanged(keys);
+                });
+    }
+
+    private static void refuseTransient(State state) {
+        throw new UnsupportedOperationException(
+                "Map '" + state.getOperation().getName()
+                        + "' refuses putTransient, because it has keep-for and would serve that value in place of the row's. Use set.");
     }
 
     /** The event journal records this as an eviction, and not as a removal. */
@@ -179,8 +222,8 @@ final class PlainRoute {
         if (step == UtilSteps.DIRECT_RUN_STEP) {
             return RoutedStep.step(
                     same -> {
-                        ExactExpiry.Times times = records(state).times(state.getKey());
-                        if (times != null && times.lifetime() == null) {
+                        CopyExpiry.Times times = records(state).copies().times(state.getKey());
+                        if (records(state).rowsExpire() && times != null && times.lifetime() == null) {
                             dropCopy(state);
                         }
                     },
@@ -194,9 +237,7 @@ final class PlainRoute {
     private static @Nullable EntryView<Data, Data> view(State state) {
         @SuppressWarnings("unchecked") // Only the record's statistics are read.
         Record<Data> record = records(state).getRecord(state.getKey());
-        ExactExpiry.Times times = records(state).times(state.getKey());
-        Lifetime lifetime = times == null ? null : times.lifetime();
-        if (record == null || times == null || lifetime == null) {
+        if (record == null) {
             return null;
         }
         SimpleEntryView<Data, Data> view = (SimpleEntryView<Data, Data>) EntryViews.createSimpleEntryView(
@@ -204,6 +245,11 @@ final class PlainRoute {
                 state.getOperation().getNodeEngine().toData(record.getValue()),
                 record,
                 ExpiryMetadata.NULL);
+        CopyExpiry.Times times = records(state).copies().times(state.getKey());
+        Lifetime lifetime = times == null ? null : times.lifetime();
+        if (times == null || lifetime == null) {
+            return view.withTtl(Long.MAX_VALUE).withMaxIdle(Long.MAX_VALUE).withExpirationTime(Long.MAX_VALUE);
+        }
         if (!lifetime.equals(Lifetime.ENDLESS)) {
             view.setLastUpdateTime(times.written());
         }

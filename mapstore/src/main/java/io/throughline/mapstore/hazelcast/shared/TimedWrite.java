@@ -1,10 +1,10 @@
-package io.throughline.mapstore.store;
+package io.throughline.mapstore.hazelcast.shared;
 
 import io.throughline.mapstore.row.Expiry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store of a map with {@code entry-ttl: row} is given in place of a value. Hazelcast's {@code MapStore} has no room for a time
+ * What a map's store is given in place of a value. Hazelcast's {@code MapStore} has no room for a time
  * to live, and its {@code EntryStore} gets only a time on the member's clock.
  *
  * @param value null if only the row's end is written
