@@ -18,7 +18,7 @@ undeclared-maps: refuse
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
 # A map can have a value of its own for this key and the next two (docs/guides/whole-maps.md, docs/guides/expiry.md).
 whole-map-calls: stored
-# entry-ttl: memory               # row: when a put's time to live is over, the row expires too
+entry-ttl: row                    # an entry's own time to live or max-idle ends its row; memory refuses such times
 # semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
 # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md).

@@ -34,6 +34,7 @@ fallback:
 
 undeclared-maps: refuse           # a misspelt map fails with the names that there are; memory: for data that need not be stored
 whole-map-calls: stored           # size, queries, iterators and clear see all rows
+entry-ttl: row                    # an entry's own time to live or max-idle ends its row
 management-center-writes: false   # true: Management Center's Clear Data deletes all rows of a map
 
 maps:

@@ -45,6 +45,9 @@ undeclared-maps: refuse
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
 whole-map-calls: stored
 
+# With row, an entry's own time to live or max-idle ends its row. With memory, such times are refused (docs/guides/expiry.md).
+entry-ttl: row
+
 # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md).
 management-center-writes: false
 

@@ -238,10 +238,11 @@ def written(folder: Path, text: str) -> Path:
 
 
 def test_entry_ttl_at_the_top_is_the_default_of_every_map(tmp_path: Path):
-    more = "  plain: {value-format: text, entry-ttl: memory}\nentry-ttl: row\nundeclared-maps: store\n"
+    more = "  plain: {value-format: text, entry-ttl: memory}\n  kept: {value-format: text, keep-for: 1h}\n"
+    more += "entry-ttl: row\nundeclared-maps: store\n"
     settings = read(tmp_path, GOOD + more)
 
-    assert [settings.map(name).rows_expire for name in ("kv", "plain", "undeclared")] == [True, False, True]
+    assert [settings.map(name).rows_expire for name in ("kv", "plain", "kept", "undeclared")] == [True, False, False, True]
     with pytest.raises(throughline.SettingsError, match="entry-ttl"):
         read(tmp_path, GOOD + "entry-ttl: rows\n")
 

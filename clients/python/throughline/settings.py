@@ -318,7 +318,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
             read_from=settings.member("read-from", ReadFrom, read_from),
             key_format=settings.member("key-format", KeyFormat),
             shares_table=is_pattern,
-            rows_expire=settings.choice("entry-ttl", "row" if plain else entry_ttl) == "row",
+            rows_expire=settings.choice("entry-ttl", "row" if plain else "memory" if settings.has("keep-for") else entry_ttl) == "row",
             plain=plain,
         )
         settings.refuse_unknown_keys(unknown_here=("table", *WITH_TABLE))

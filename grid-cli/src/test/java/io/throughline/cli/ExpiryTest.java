@@ -158,9 +158,23 @@ class ExpiryTest {
         assertThat(done("where", "--map", map, "c").out()).contains("expired 2001-01-01T00:00:00.000Z");
         assertThat(rows(map + "-copy")).containsExactly("a 1 tomorrow", "b 2 permanent");
         assertThat(grid.grid("import", "kv", file.toString(), "--format", format, "--skip-bad")
-                        .expect(format.equals("ndjson") ? ExitCode.BAD_INPUT : ExitCode.DONE)
+                        .expect(ExitCode.BAD_INPUT)
                         .err())
-                .contains("entry-ttl: row", "--ignore-expiry");
+                .contains("EXPIRY_UNSUPPORTED", "entry-ttl: row", "--ignore-expiry");
+    }
+
+    @Test
+    void a_cache_maps_max_idle_time_survives_an_export_and_its_import() throws SQLException {
+        done("put", "codes-idle", "a", "v", "--max-idle", "2h", "--ttl", "9h");
+        String file = grid.newFile("expiry-idle.csv").toString();
+
+        done("export", "codes-idle", file);
+        done("import", "codes-idle-copy", file);
+
+        assertThat(
+                        sql(
+                                "SELECT round(lifetime[2] / 3.6e6) || ' ' || lifetime[3] FROM codes.entries WHERE map = 'codes-idle-copy'"))
+                .containsExactly("9 7200000");
     }
 
     @Test

@@ -465,7 +465,7 @@ class MovingInTest {
         }
         assertThat(run(ExitCode.DONE, "get text-file idle").err()).contains("expires", "max-idle 7200 s");
         assertThat(run(ExitCode.DONE, "where --map text-file both").out()).contains("max-idle 10800 s");
-        assertThat(run(ExitCode.USAGE, "put kv idle v --max-idle 1h").err()).contains("semantics: plain");
+        assertThat(run(ExitCode.USAGE, "put kv idle v --max-idle 1h").err()).contains("entry-ttl: row");
         // No member owns partition 30000, so none gives this row the times of its map.
         sql(
                 "INSERT INTO texts.entries (map, key, partition, value, written_at) VALUES ('text-file', 'sql', 30000, 'v', now()) RETURNING key");
@@ -486,7 +486,7 @@ class MovingInTest {
                 {"key":"bad","value":"v","maxIdleMillis":"1h"}
                 """);
 
-        assertThat(run(ExitCode.BAD_INPUT, "import kv " + file).err()).contains("semantics: plain");
+        assertThat(run(ExitCode.BAD_INPUT, "import kv " + file).err()).contains("entry-ttl: row");
         assertThat(run(ExitCode.BAD_INPUT, "import text-idle " + file).err())
                 .contains("line 2", "whole milliseconds", "1 had expired");
     }

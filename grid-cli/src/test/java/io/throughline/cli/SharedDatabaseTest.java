@@ -316,16 +316,15 @@ class SharedDatabaseTest {
         GridDirectory grid = prepare(newer, "partly", false);
         newer.execute(
                 "partly",
+                "ALTER TABLE kv.entries DROP COLUMN lifetime",
                 "CREATE PUBLICATION by_schema FOR TABLES IN SCHEMA kv",
                 "CREATE PUBLICATION by_table FOR TABLE kv.entries",
                 "CREATE PUBLICATION by_column FOR TABLE kv.entries (key, value)");
-        edit(grid, "# entry-ttl: memory", "entry-ttl: row");
-        edit(grid, "shard: shard-1}", "shard: shard-1, entry-ttl: memory}");
 
         assertThat(Throughline.migrationScript(grid.throughlineYaml(), null))
                 .contains("publications by_schema, by_table will take in new tables or columns in kv.");
         Throughline.migrate(grid.throughlineYaml(), null);
-        assertThat(newer.one("partly", "SELECT count(expires_at) FROM kv.entries"))
+        assertThat(newer.one("partly", "SELECT count(lifetime) FROM kv.entries"))
                 .isEqualTo("0");
     }
 

@@ -92,7 +92,7 @@ class TransferTest {
                 .expect(ExitCode.DONE);
 
         assertThat(exported("kv", "out.csv", "c-"))
-                .containsExactlyInAnyOrder("c-1,\"a,b \"\"c\"\"\"", "c-2,\"\"", "c-3,plain");
+                .containsExactlyInAnyOrder("c-1,\"a,b \"\"c\"\"\",,,", "c-2,\"\",,,", "c-3,plain,,,");
     }
 
     @Test
@@ -265,9 +265,9 @@ class TransferTest {
                 .expect(ExitCode.DONE);
 
         assertThat(exact.err()).contains("as a formula", "--format spreadsheet");
-        assertThat(Files.readAllLines(plain)).contains("formula,=1+1");
+        assertThat(Files.readAllLines(plain)).contains("formula,=1+1,,,");
         assertThat(asText.err()).isEmpty();
-        assertThat(Files.readAllLines(marked)).contains("\"'formula\",\"'=1+1\"");
+        assertThat(Files.readAllLines(marked)).contains("\"'formula\",\"'=1+1\",,,");
     }
 
     @Test
@@ -431,7 +431,7 @@ class TransferTest {
     void to_and_from_standard_streams() {
         Result out = remote.launch("export", "blobs", "-", "--format", "csv").expect(ExitCode.DONE);
 
-        assertThat(out.out()).startsWith("key,value\n");
+        assertThat(out.out()).startsWith("key,value,expires_at,max_idle_millis,ttl_ends_at\n");
         assertThat(out.err()).contains("entries");
         // Other tests leave thousands of entries in kv.
         grid.grid("put", "documents", "piped", "{}").expect(ExitCode.DONE);
@@ -448,7 +448,7 @@ class TransferTest {
         assertThat(grid.shell("grid export kv /dev/stdout --format csv | cat; exit ${PIPESTATUS[0]}")
                         .expect(ExitCode.DONE)
                         .out())
-                .contains("named,1\n");
+                .contains("named,1,,,\n");
         grid.grid("export", "kv", "/dev/null", "--format", "csv").expect(ExitCode.DONE);
     }
 

@@ -80,8 +80,8 @@ public enum ErrorCode {
     /** A call on several keys stopped after it may have changed some of them. Repeat it if that is harmless. */
     CALL_INCOMPLETE,
     /**
-     * A resilient map was given a time to live without {@code entry-ttl: row}, or a cache map with that setting was given a max-idle
-     * time.
+     * A map whose rows cannot expire was given a time to live or a max-idle time, or {@code addMapConfig} has given one to a cache
+     * map. The message names the way out.
      */
     EXPIRY_UNSUPPORTED,
     /** No member served a resilient client's call, and the client cannot use the shard because the map has an interceptor. */

@@ -18,12 +18,10 @@ record Candidate(SourceMap.Entry entry, Key key, RowDigest row, Set<CompactSchem
 
     /** @throws IllegalArgumentException with the reason and the way out, if the map would change the entry or lose its times */
     static Candidate of(SourceMap.Entry entry, EntryEnd end, Table table, SchemaSearch search) {
-        if (end.maxIdleMillis() > 0
-                ? !table.has(Table.Trait.PLAIN)
-                : end.expiresAt() != null && !table.has(Table.Trait.ROW_ENDS)) {
-            throw new IllegalArgumentException(
-                    "the map would lose the entry's " + (end.maxIdleMillis() > 0 ? "max-idle time" : "time to live")
-                            + ". Give the map semantics: plain, or make the entries permanent with --ignore-expiry");
+        if ((end.maxIdleMillis() > 0 || end.expiresAt() != null) && !table.has(Table.Trait.ROW_ENDS)) {
+            throw new IllegalArgumentException("the map would lose the entry's "
+                    + (end.maxIdleMillis() > 0 ? "max-idle time" : "time to live") + ". "
+                    + table.config().wayToExpiry() + " Or make the entries permanent with --ignore-expiry");
         }
         try {
             Key key = table.keyType()

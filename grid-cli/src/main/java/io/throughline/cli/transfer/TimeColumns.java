@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 /** The columns that follow the key and the value in a CSV export. */
 public enum TimeColumns {
     NONE(0),
-    EXPIRY(1),
     WITH_MAX_IDLE(3);
 
     public static final String EXPIRES_AT = "expires_at";
@@ -24,10 +23,7 @@ public enum TimeColumns {
     }
 
     public static TimeColumns of(Table table) {
-        if (table.has(Table.Trait.PLAIN)) {
-            return WITH_MAX_IDLE;
-        }
-        return table.has(Table.Trait.ROW_ENDS) ? EXPIRY : NONE;
+        return table.has(Table.Trait.ROW_ENDS) ? WITH_MAX_IDLE : NONE;
     }
 
     /** Returns each name after the prefix. */

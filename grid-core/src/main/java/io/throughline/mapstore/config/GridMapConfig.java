@@ -129,6 +129,15 @@ public record GridMapConfig(
         return entryTtl == EntryTtl.ROW;
     }
 
+    /** Tells the user of a map whose rows do not expire what would let them. */
+    public String wayToExpiry() {
+        if (hasUserTable()) {
+            return "The rows of your own table cannot expire, so use a map with a table of the grid's.";
+        }
+        return (keepsEntries() ? "Remove keep-for and set" : "Set") + " entry-ttl: row for " + declaredAs()
+                + " in throughline.yaml (docs/guides/expiry.md#switching-a-map).";
+    }
+
     /** Returns whether the map behaves like one without a store. Such a map is also scanned, and its rows expire. */
     public boolean isPlain() {
         return semantics == Semantics.PLAIN;

@@ -116,7 +116,7 @@ final class MapSettings {
                     "max-idle-seconds",
                     map.getMaxIdleSeconds(),
                     "0",
-                    "with entry-ttl: row an entry expires only by its time to live, so idle entries would stay (docs/guides/expiry.md)");
+                    "a cache map's times concern only memory, so idle entries would stay. Give each entry its own time (docs/guides/expiry.md)");
         }
         if (stored.keepsEntries() && map.getMaxIdleSeconds() > 0) {
             refuse("max-idle-seconds", map.getMaxIdleSeconds(), "0", "keep-for would have no effect");

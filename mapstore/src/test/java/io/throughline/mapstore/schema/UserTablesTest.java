@@ -124,7 +124,7 @@ class UserTablesTest {
             table: shop.good, key-column: 'a,b'           | or a list such as [user_id, channel]
             table: shop.good, key-format: long            | the key column's type decides it
             table: shop.good, schema: x                   | write the schema there
-            table: shop.good, entry-ttl: row              | set entry-ttl: memory
+            table: shop.good, entry-ttl: row              | remove it from this map
             table: shop.good, initial-load: recent        | use all or none
             table: shop.good, type-name: x                | applies only to value-format: columns
             read-only: true                               | applies only to a map that names a table

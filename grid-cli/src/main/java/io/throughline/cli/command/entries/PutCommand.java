@@ -9,6 +9,7 @@ import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.Serialization;
@@ -97,8 +98,8 @@ public final class PutCommand implements Callable<Integer> {
             names = "--max-idle",
             paramLabel = "TIME",
             converter = TimeSpan.Converter.class,
-            description = "In a plain map, let the entry expire when nobody has read it for this long, or never for"
-                    + " 0. Default: the map's max-idle time.")
+            description = "Let the entry expire when nobody has read it for this long, or never for 0."
+                    + " Default: never, or a plain map's own max-idle time.")
     private @Nullable TimeSpan maxIdle;
 
     @Spec
@@ -152,25 +153,28 @@ public final class PutCommand implements Callable<Integer> {
         if (ttl.duration().isZero() && !running.map(map).isPlain()) {
             throw new CommandFailed(ExitCode.USAGE, "--ttl must be more than 0. Leave it out for a permanent entry.");
         }
-        GridMapConfig target = running.map(map);
-        if (!target.rowsExpire()) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "Nothing was stored, because the rows of map '" + map + "' do not expire. Set entry-ttl: row for "
-                            + target.declaredAs() + " in throughline.yaml, or leave out --ttl.");
-        }
-        ShardExpiry.checkOnAnyShard(running.config(), running.table(map), Screen.of(spec.commandLine())::sayRaw);
+        requireExpiry(running, "--ttl");
         return ttl.duration();
     }
 
     private @Nullable Duration maxIdle(RunningGrid running) {
-        if (maxIdle != null && !running.map(map).isPlain()) {
+        if (maxIdle == null) {
+            return null;
+        }
+        requireExpiry(running, "--max-idle");
+        return maxIdle.duration();
+    }
+
+    private void requireExpiry(RunningGrid running, String option) {
+        GridMapConfig target = running.map(map);
+        if (!target.rowsExpire()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "Nothing was stored, because map '" + map + "' takes no max-idle time. Give it semantics: plain in"
-                            + " throughline.yaml, or leave out --max-idle.");
+                    "Nothing was stored, because the rows of map '" + map + "' do not expire ("
+                            + ErrorCode.EXPIRY_UNSUPPORTED + "). " + target.wayToExpiry() + " Or leave out " + option
+                            + ".");
         }
-        return maxIdle == null ? null : maxIdle.duration();
+        ShardExpiry.checkOnAnyShard(running.config(), running.table(map), Screen.of(spec.commandLine())::sayRaw);
     }
 
     private Object value(ValueType ofMap) {

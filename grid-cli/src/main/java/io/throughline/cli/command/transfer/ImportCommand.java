@@ -295,7 +295,7 @@ public @Command(
         Table table = Tables.of(target);
         LineLimit limit =
                 LineLimit.of(target.maxValueBytes(), Runtime.getRuntime().maxMemory());
-        ExpiryDecoder expiry = expiry(running, table, wanted, screen);
+        ExpiryDecoder expiry = expiry(running, table, screen);
         EntryDecoder decoder = decoder(table, expiry);
         boolean ofJson = decoder.fileValues().isJson();
         List<String> keyFields = wanted == FileFormat.NDJSON ? keyFields(target, ofJson) : List.of();
@@ -404,19 +404,13 @@ public @Command(
         return !ignoreExpiry && (mayBeExport || target.rowsExpire()) ? ExpiryColumn.AS_EXPORTED : null;
     }
 
-    private ExpiryDecoder expiry(RunningGrid running, Table table, FileFormat wanted, Screen screen) {
+    private ExpiryDecoder expiry(RunningGrid running, Table table, Screen screen) {
         if (ignoreExpiry) {
             return ExpiryDecoder.IGNORING;
         }
-        if (table.has(Trait.ROW_ENDS)) {
-            return ExpiryDecoder.storing(
-                    timeZone,
-                    ShardExpiry.checkOnAnyShard(running.config(), table, screen::sayRaw),
-                    table.has(Trait.PLAIN));
-        }
-        return wanted == FileFormat.NDJSON || expiryColumn != null
-                ? ExpiryDecoder.REFUSING
-                : ExpiryDecoder.warning(screen::sayRaw);
+        return table.has(Trait.ROW_ENDS)
+                ? ExpiryDecoder.storing(timeZone, ShardExpiry.checkOnAnyShard(running.config(), table, screen::sayRaw))
+                : ExpiryDecoder.REFUSING;
     }
 
     private EntryDecoder decoder(Table table, ExpiryDecoder expiry) {

@@ -5,6 +5,7 @@ import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Spaces;
 import io.throughline.cli.transfer.TimeColumns;
 import io.throughline.mapstore.row.EntryEnd;
+import java.util.stream.Stream;
 
 /** What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}. */
 public record CsvWriter(TimeColumns times) implements EntryWriter {
@@ -13,7 +14,10 @@ public record CsvWriter(TimeColumns times) implements EntryWriter {
 
     /** Whether the file begins with this line, and with exactly the bytes of an export without times. */
     static boolean isHeader(Line line) {
-        return line.end() == HEADER.length() && (line.text() + line.terminator()).equals(HEADER);
+        String text = line.text() + line.terminator();
+        return line.end() == text.length()
+                && Stream.of(TimeColumns.values())
+                        .anyMatch(times -> new CsvWriter(times).header().equals(text));
     }
 
     @Override

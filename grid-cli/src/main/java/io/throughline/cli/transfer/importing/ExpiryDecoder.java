@@ -3,13 +3,12 @@ package io.throughline.cli.transfer.importing;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.ExpiryText;
 import io.throughline.cli.transfer.Parsed;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.row.EntryEnd;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,51 +17,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zone the zone of a time that names none
  * @param clock the shards' clock, on which a row expires
- * @param whenIgnored is run for each entry whose expiry time is ignored
  */
-public record ExpiryDecoder(Handling handling, @Nullable ZoneId zone, InstantSource clock, Runnable whenIgnored) {
+public record ExpiryDecoder(Handling handling, @Nullable ZoneId zone, InstantSource clock) {
 
     /** For a map without {@code entry-ttl: row}. */
-    public static final ExpiryDecoder REFUSING =
-            new ExpiryDecoder(Handling.REFUSE, null, InstantSource.system(), () -> {});
+    public static final ExpiryDecoder REFUSING = new ExpiryDecoder(Handling.REFUSE, null, InstantSource.system());
 
-    public static final ExpiryDecoder IGNORING =
-            new ExpiryDecoder(Handling.IGNORE, null, InstantSource.system(), () -> {});
+    public static final ExpiryDecoder IGNORING = new ExpiryDecoder(Handling.IGNORE, null, InstantSource.system());
 
     private static final Pattern MAX_IDLE = Pattern.compile("-1|\\d{1,18}");
 
     /** What an import does with an expiry time. */
     public enum Handling {
-        /** The map is plain, so it takes max-idle times too. */
-        STORE_ALL,
         STORE,
         IGNORE,
         REFUSE
     }
 
-    public static ExpiryDecoder storing(@Nullable ZoneId zone, InstantSource clock, boolean plain) {
-        return new ExpiryDecoder(plain ? Handling.STORE_ALL : Handling.STORE, zone, clock, () -> {});
-    }
-
-    /** For a CSV file and a map without {@code entry-ttl: row}. Its column may be just one that is left out. */
-    public static ExpiryDecoder warning(Consumer<String> say) {
-        AtomicBoolean said = new AtomicBoolean();
-        return new ExpiryDecoder(Handling.IGNORE, null, InstantSource.system(), () -> {
-            if (!said.getAndSet(true)) {
-                say.accept(
-                        "The file has expiry times, but its entries become permanent, because the map lacks entry-ttl: row."
-                                + " Pass --ignore-expiry if that is intended.");
-            }
-        });
+    public static ExpiryDecoder storing(@Nullable ZoneId zone, InstantSource clock) {
+        return new ExpiryDecoder(Handling.STORE, zone, clock);
     }
 
     /** @throws IllegalArgumentException if the time cannot be read */
     EntryEnd end(Parsed.Times times) {
-        if (times.arePermanent()) {
-            return EntryEnd.NEVER;
-        }
-        if (handling == Handling.IGNORE) {
-            whenIgnored.run();
+        if (times.arePermanent() || handling == Handling.IGNORE) {
             return EntryEnd.NEVER;
         }
         long maxIdle = times.hasMaxIdle() ? maxIdle(times.maxIdle()) : 0;
@@ -84,11 +62,10 @@ public record ExpiryDecoder(Handling handling, @Nullable ZoneId zone, InstantSou
 
     /** Says which time of an entry, readable or not, the map would lose. */
     Optional<String> loss(Parsed.Times times) {
-        if ((handling == Handling.REFUSE || handling == Handling.STORE) && times.hasMaxIdle()) {
-            return Optional.of("the entry has a max-idle time, which only a map with semantics: plain can store");
+        if (handling != Handling.REFUSE || times.arePermanent()) {
+            return Optional.empty();
         }
-        return handling == Handling.REFUSE && !times.arePermanent()
-                ? Optional.of("the entry has an expiry time, which only a map with entry-ttl: row can store")
-                : Optional.empty();
+        return Optional.of("the entry has " + (times.hasMaxIdle() ? "a max-idle time" : "an expiry time")
+                + ", which only a map with entry-ttl: row can store (" + ErrorCode.EXPIRY_UNSUPPORTED + ")");
     }
 }

@@ -79,7 +79,8 @@ class RoundTripTest {
             ValueType values = ValueType.of(kind);
             for (int round = 0; round < 100; round++) {
                 check(
-                        ExportJob.writer(format, KeyType.text(), values, TimeColumns.NONE, warning -> {}),
+                        ExportJob.writer(
+                                format, KeyType.text(), values, TimeColumns.values()[round / 4 % 2], warning -> {}),
                         format,
                         values,
                         entries(kind),

@@ -260,11 +260,11 @@ final class Keys {
             null,
             "What [`size`, queries, iterators and `clear`](../guides/whole-maps.md) see. Without this key, calls that only read see"
                     + " the rows, and the others are refused. The shipped file and new grids say `stored`."));
-    static final Choice<EntryTtl> ENTRY_TTL = ROOT.add(
-            new Choice<>(
-                    "entry-ttl",
-                    EntryTtl.MEMORY,
-                    "Whether [an entry's own time to live](../guides/expiry.md) applies to its row, or only to the cached entry."));
+    static final Choice<EntryTtl> ENTRY_TTL = ROOT.add(new Choice<>(
+            "entry-ttl",
+            EntryTtl.MEMORY,
+            "With `row`, [entries can expire](../guides/expiry.md). With `memory`, a time to live or max-idle is refused. The shipped"
+                    + " file and new grids say `row`, which your own tables and maps with `keep-for` do not inherit."));
     static final Choice<Semantics> SEMANTICS = ROOT.add(new Choice<>(
             "semantics",
             Semantics.CACHE,

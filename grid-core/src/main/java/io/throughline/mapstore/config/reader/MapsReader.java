@@ -120,7 +120,8 @@ final class MapsReader {
             maxValueBytes = defaultMaxValueBytes(own);
         }
         WholeMapCalls calls = section.find(Keys.MAP_WHOLE_MAP_CALLS).orElse(defaultWholeMapCalls(own));
-        EntryTtl ttl = section.find(Keys.MAP_ENTRY_TTL).orElse(defaultEntryTtl(own));
+        boolean cannotExpire = table != null || (own != Semantics.PLAIN && section.has(Keys.KEEP_FOR));
+        EntryTtl ttl = section.find(Keys.MAP_ENTRY_TTL).orElse(cannotExpire ? EntryTtl.MEMORY : defaultEntryTtl(own));
         OutsideWrites outside = section.has(Keys.KEEP_FOR)
                 ? section.find(Keys.OUTSIDE_WRITES).orElse(OutsideWrites.SEEN_AT_ONCE)
                 : section.get(Keys.OUTSIDE_WRITES);
@@ -222,15 +223,14 @@ final class MapsReader {
             section.problem(Keys.KEEP_FOR, "makes refresh-ahead needless; remove one of them");
         }
         if (map.rowsExpire()) {
-            section.problem(Keys.KEEP_FOR, "does not go with entry-ttl: row; set entry-ttl: memory for this map");
+            section.problem(Keys.KEEP_FOR, "does not go with entry-ttl: row; remove one of them from this map");
         }
     }
 
     private static void refuseWhatNeedsOurColumns(Section section, EntryTtl ttl, InitialLoad initialLoad) {
         if (ttl == EntryTtl.ROW) {
             section.problem(
-                    Keys.MAP_ENTRY_TTL,
-                    "is row, which would need a new column in your table; set entry-ttl: memory for this map");
+                    Keys.MAP_ENTRY_TTL, "is row, which would need a new column in your table; remove it from this map");
         }
         if (initialLoad == InitialLoad.RECENT) {
             section.problem(

@@ -52,6 +52,20 @@ class SemanticsTest {
     }
 
     @Test
+    void a_map_that_cannot_expire_does_not_inherit_the_setting() {
+        GridConfig config = read("""
+                  kept: {value-format: text, keep-for: 1h}
+                  customers: {table: customers, value-format: json}
+                entry-ttl: row
+                """);
+
+        assertThat(config.tables())
+                .filteredOn(GridMapConfig::rowsExpire)
+                .extracting(GridMapConfig::name)
+                .containsExactly("kv");
+    }
+
+    @Test
     void a_plain_map_is_scanned_and_its_rows_expire_whatever_the_defaults_of_the_grid_are() {
         GridConfig config = read("""
                   old: {value-format: text, semantics: cache}
