@@ -3,6 +3,8 @@
 # --- From here on it is yours.
 
 undeclared-maps: refuse
+# Tests look into memory with queries.
+whole-map-calls: memory
 
 maps:
   kv: {value-format: text}

@@ -4,6 +4,7 @@ import static io.throughline.cli.fixture.ForegroundUp.soon;
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.client.HazelcastClient;
@@ -176,10 +177,10 @@ class UpTest {
 
         HazelcastInstance client = HazelcastClient.newHazelcastClient(
                 RunningGrid.in(up.directory()).clientConfig());
-        client.getMap("orders").set("k", "v");
+        assertThatThrownBy(() -> client.getMap("__orders").set("k", "v")).hasMessageContaining("MAP_UNDECLARED");
         client.shutdown();
         await().untilAsserted(() ->
-                assertThat(up.grid("status").expect(ExitCode.DONE).out()).contains("maps in memory only: orders"));
+                assertThat(up.grid("status").expect(ExitCode.DONE).out()).contains("undeclared maps: __orders"));
     }
 
     @ParameterizedTest

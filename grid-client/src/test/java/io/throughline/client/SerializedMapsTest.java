@@ -153,7 +153,7 @@ class SerializedMapsTest {
                 settings,
                 Files.readString(settings)
                                 .replace("name: throughline", "name: serialized")
-                                .replaceFirst("(?s)undeclared-maps:.*", "")
+                                .replaceFirst("(?s)undeclared-maps:.*", "undeclared-maps: memory\n")
                         + """
                         members: 1
                         migration: {password-file: %s}

@@ -74,10 +74,13 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         replaceIn(directory.resolve("throughline.yaml"), "(?s)migration:.*?(?=shards:)", "");
     }
 
-    /** Keeps only the first three maps, so that other tests may append maps of their own, and use undeclared ones. */
+    /** Keeps only the first three maps, so that other tests may append maps of their own. Leaves the grid's choices at their defaults. */
     void keepOnlyTheSimpleMaps() {
         replaceIn(configDirectory().resolve("throughline.yaml"), "(?s)  codes:.*", "");
-        replaceIn(configDirectory().resolve("throughline.yaml"), "undeclared-maps: refuse", "undeclared-maps: memory");
+        replaceIn(
+                configDirectory().resolve("throughline.yaml"),
+                "(?s)whole-map-calls: memory.*undeclared-maps: refuse\n",
+                "");
     }
 
     private static void replaceIn(Path file, String pattern, String replacement) {
@@ -88,6 +91,7 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         }
     }
 
+    /** Tests look into memory with queries, and check what hazelcast.yaml alone denies to Management Center. */
     private static String throughlineYaml(String database, LocalShards shards) {
         return """
                 database:
@@ -99,6 +103,8 @@ record GridFolder(Path path, List<Integer> memberPorts) {
                   password-file: %s
                 shards:
                 %s
+                whole-map-calls: memory
+                management-center-writes: true
                 undeclared-maps: refuse
                 maps:
                   kv: {value-format: text}

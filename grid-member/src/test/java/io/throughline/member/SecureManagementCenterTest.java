@@ -204,6 +204,7 @@ class SecureManagementCenterTest {
         Files.writeString(
                 folder.resolve("throughline.yaml"), """
                 members: 1
+                management-center-writes: true
                 durability: single
                 database: {password-file: %1$s}
                 migration: {user: postgres, password-file: %1$s}

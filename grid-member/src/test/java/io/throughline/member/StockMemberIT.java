@@ -228,10 +228,6 @@ class StockMemberIT {
                                 .replace(
                                         "kv: &written-through\n",
                                         "kv: &written-through\n      split-brain-protection-ref: throughline-majority\n")
-                                .replaceFirst("(?m)^    documents: .*$", """
-                                        $0
-                                            default: *written-through
-                                            "__*": {}""")
                                 .replace("hazelcast.shutdownhook.enabled: false", """
                                         hazelcast.shutdownhook.enabled: true
                                             hazelcast.shutdownhook.policy: GRACEFUL""")

@@ -53,15 +53,18 @@ class UndeclaredMapsTest {
                 .isEqualTo("v");
     }
 
-    /** As every file says nothing that is older than the choice. */
     @Test
-    void where_nothing_was_chosen_log_health_and_metrics_name_the_maps_that_are_in_memory_only() throws Exception {
+    void where_nothing_was_chosen_log_health_and_metrics_name_a_map_that_only_hazelcast_yaml_has() throws Exception {
         for (var shard : grid.shards().shards()) {
             grid.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
         }
         GridFolder folder = GridFolder.create(1);
         folder.writeConfig(new MemberConfig(
-                folder.configDirectory(), DATABASE, grid.shards(), folder.memberAddresses(), yaml -> yaml));
+                folder.configDirectory(),
+                DATABASE,
+                grid.shards(),
+                folder.memberAddresses(),
+                yaml -> yaml.replace("\n  map:\n", "\n  map:\n    orders: {backup-count: 2}\n")));
         Path throughlineYaml = folder.configDirectory().resolve("throughline.yaml");
         Files.writeString(
                 throughlineYaml,
@@ -71,8 +74,8 @@ class UndeclaredMapsTest {
 
         try (MemberProcess member = folder.member(1).start().awaitReady(PATIENCE)) {
             HazelcastInstance client = clientOf(folder);
-            client.getMap("orders").put("k", "v");
-            assertThat(client.getMap("orders").get("k")).isEqualTo("v");
+            assertThatThrownBy(() -> client.getMap("orders").put("k", "v"))
+                    .hasMessageContaining("[REFUSED MAP_UNDECLARED]");
             client.shutdown();
 
             await().untilAsserted(() ->
@@ -83,8 +86,7 @@ class UndeclaredMapsTest {
                     .hasToString("[{\"map\":\"kv\",\"entries\":0,\"percent\":100,\"ended\":true,\"remark\":\"\"}]"));
             assertThat(Scrape.of(member.healthUrl()).sum("throughline_maps_undeclared"))
                     .isEqualTo(1);
-            assertThat(Files.readString(member.log()))
-                    .containsOnlyOnce("lost with its members: throughline.yaml has no map 'orders'");
+            assertThat(Files.readString(member.log())).containsPattern("orders +no +It is refused");
         } finally {
             folder.close();
         }

@@ -388,8 +388,8 @@ public final class Throughline implements AutoCloseable {
     }
 
     /**
-     * Returns the maps in this member's memory that neither throughline.yaml nor hazelcast.yaml names. They are not stored on any shard.
-     * The list is empty if {@code undeclared-maps} is set.
+     * Returns the maps that this member refuses although Hazelcast's configuration would keep them in memory, because throughline.yaml
+     * neither declares nor excludes them. The list has at most 100 names.
      */
     public List<String> undeclaredMaps() {
         MemberStores attached = stores;

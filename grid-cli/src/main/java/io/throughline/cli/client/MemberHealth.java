@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param serves whether it takes writes of the shards that are well: it has joined, and hears a majority
  * @param strangers why what others of its cluster acknowledge is on no shard, else empty
  * @param reason why it isn't ready, or why its health can't be seen; else empty
- * @param undeclaredMaps that it has in memory, and that no shard has
+ * @param undeclaredMaps that it refuses, or that a member of 0.6.0 keeps in memory
  * @param writableShards the shards that it can write to
  * @param mapsOutOfService why it refuses a map, by the map's name
  * @param security null if the member runs without it, or does not tell

@@ -57,14 +57,14 @@ class GridFilesTest {
     }
 
     @Test
-    void management_center_may_not_write_on_a_new_grid_and_still_may_on_an_earlier_one() throws IOException {
+    void management_center_may_not_write_on_a_new_grid_nor_on_an_earlier_one() throws IOException {
         assertThat(read().managementCenterWrites()).isFalse();
         Files.writeString(settings, DropIn.setInTemplate(Files.readString(settings)));
         assertThat(read().managementCenterWrites()).isFalse();
 
         Files.writeString(settings, Files.readString(settings).replace("management-center-writes: false", ""));
         start(5801);
-        assertThat(read().managementCenterWrites()).isTrue();
+        assertThat(read().managementCenterWrites()).isFalse();
     }
 
     @Test

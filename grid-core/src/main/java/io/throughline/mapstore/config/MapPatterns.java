@@ -37,9 +37,9 @@ public final class MapPatterns {
                 .toList();
         this.excludedNames = Set.copyOf(
                 excluded.stream().filter(name -> !MapPattern.isPattern(name)).toList());
-        this.excludedPatterns = Stream.concat(
-                        Stream.of(INTERNAL),
-                        excluded.stream().filter(MapPattern::isPattern).map(MapPattern::of))
+        this.excludedPatterns = excluded.stream()
+                .filter(MapPattern::isPattern)
+                .map(MapPattern::of)
                 .toList();
     }
 
@@ -61,15 +61,9 @@ public final class MapPatterns {
      * and what follows it. Members call it for each operation, so it uses no streams.
      */
     public Optional<GridMapConfig> matching(String name) {
-        int at = name.indexOf('@');
-        String base = at < 0 ? name : name.substring(0, at);
-        if (excludedNames.contains(base)) {
+        String base = baseOf(name);
+        if (INTERNAL.matches(base) || excludes(base)) {
             return Optional.empty();
-        }
-        for (MapPattern excluded : excludedPatterns) {
-            if (excluded.matches(base)) {
-                return Optional.empty();
-            }
         }
         for (GridMapConfig declaration : declarations) {
             if (patternOf(declaration).matches(base)) {
@@ -77,6 +71,22 @@ public final class MapPatterns {
             }
         }
         return Optional.empty();
+    }
+
+    /** Tells whether {@code excluded-maps} lists a name, or a pattern that matches it. */
+    public boolean excludes(String name) {
+        String base = baseOf(name);
+        for (MapPattern excluded : excludedPatterns) {
+            if (excluded.matches(base)) {
+                return true;
+            }
+        }
+        return excludedNames.contains(base);
+    }
+
+    private static String baseOf(String name) {
+        int at = name.indexOf('@');
+        return at < 0 ? name : name.substring(0, at);
     }
 
     /**
@@ -109,7 +119,8 @@ public final class MapPatterns {
     private boolean takesSome(GridMapConfig declaration, MapPattern names) {
         Stream<MapPattern> longer =
                 declarations.stream().takeWhile(map -> !map.equals(declaration)).map(MapPatterns::patternOf);
-        return Stream.concat(excludedPatterns.stream(), longer).noneMatch(winner -> winner.includes(names));
+        return !INTERNAL.includes(names)
+                && Stream.concat(excludedPatterns.stream(), longer).noneMatch(winner -> winner.includes(names));
     }
 
     /** Returns whether a name follows {@link #NAME_RULE}. The driver would send a lone surrogate as "?", which is another map's name. */

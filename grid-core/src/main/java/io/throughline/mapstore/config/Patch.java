@@ -240,7 +240,7 @@ public enum Patch {
     MAP_SETTINGS(
             Kind.FEATURE,
             "Adds the store to a map's own settings when Hazelcast looks them up.",
-            "The member refuses to start with a pattern or a map that has semantics: plain."),
+            "The member refuses to start with undeclared-maps: refuse, a pattern, or a map that has semantics: plain."),
     SECURITY(
             Kind.FEATURE,
             "Encrypts connections, and checks certificates, logins and rights.",

@@ -243,13 +243,14 @@ final class MemberHealth implements AutoCloseable {
     private static List<Check> undeclared(List<String> maps) {
         return maps.isEmpty()
                 ? List.of()
-                : List.of(Check.of("maps", "")
-                        .with(Map.of(
-                                "undeclared",
-                                maps,
-                                "remark",
-                                "these are in memory only, as no one has declared them; undeclared-maps in"
-                                        + " throughline.yaml says what becomes of such maps")));
+                : List.of(
+                        Check.of("maps", "")
+                                .with(
+                                        Map.of(
+                                                "undeclared",
+                                                maps,
+                                                "remark",
+                                                "these maps are refused; declare them in throughline.yaml, or list them under excluded-maps")));
     }
 
     /** The member stays ready: a restart would not bring a missing patch, and without its members the grid would serve nobody. */

@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
@@ -17,6 +18,7 @@ import io.throughline.mapstore.settings.GivenSettings;
 import io.throughline.mapstore.settings.MapAdditions;
 import io.throughline.mapstore.settings.MapAgreement;
 import io.throughline.mapstore.settings.MapReport;
+import io.throughline.mapstore.settings.UndeclaredMapSettings;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.table.entries.SharedTable;
 import io.throughline.mapstore.writer.GridMembers;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,9 @@ final class ConfiguredMaps {
 
     private static final Logger log = LoggerFactory.getLogger(ConfiguredMaps.class);
 
+    /** An application may make a map for each request. */
+    private static final int MOST_UNDECLARED = 100;
+
     private final MemberInternals member;
     private final GridConfig grid;
     private final MapConfigs settings;
@@ -39,6 +45,7 @@ final class ConfiguredMaps {
     private final MapLookup lookup;
     private final MapAgreement agreement;
     private final Set<String> entriesOfStart;
+    private final List<String> onlyInHazelcast;
     private volatile Set<Member> compared = Set.of();
     private volatile Set<String> indexed = Set.of();
 
@@ -50,18 +57,19 @@ final class ConfiguredMaps {
         this.lookup = new MapLookup(settings, grid, late);
         this.agreement = new MapAgreement(settings.ofStart(), grid);
         this.entriesOfStart = Set.copyOf(settings.ofStart().getMapConfigs().keySet());
+        this.onlyInHazelcast = UndeclaredMapSettings.onlyIn(settings.ofStart(), grid);
     }
 
     void install(Patches patches, GridMembers members) {
         members.requireAgreement(agreement.attributes(), agreement::objection);
-        if (MapAdditions.areMadeAtLookup(grid)) {
+        if (needsLookup()) {
             patches.require(Patch.MAP_SETTINGS); // Without it, maps would stay in memory.
         }
         patches.install(Patch.MAP_SETTINGS, this::putInto);
     }
 
     private void putInto(Hooks hooks) throws ReflectiveOperationException {
-        if (MapAdditions.areMadeAtLookup(grid)) {
+        if (needsLookup()) {
             new ConfigHooks(member).replaceLookup(lookup);
         }
         if (!grid.patterns().isEmpty()) {
@@ -74,6 +82,20 @@ final class ConfiguredMaps {
             new ConfigHooks(member).onAddedEntry(late::added);
         }
         ConfigHooks.onCreated(hooks.maps(), this::report);
+    }
+
+    private boolean needsLookup() {
+        return MapAdditions.areMadeAtLookup(grid) || grid.undeclaredMaps() == UndeclaredMaps.REFUSE;
+    }
+
+    /** Returns the maps that are refused although Hazelcast's configuration would keep them in memory. */
+    List<String> undeclared() {
+        Stream<String> inUse = settings.createdMaps().stream()
+                .filter(map -> UndeclaredMapSettings.refusesDespite(settings.given(map), map, grid));
+        return Stream.concat(onlyInHazelcast.stream(), inUse.sorted())
+                .distinct()
+                .limit(MOST_UNDECLARED)
+                .toList();
     }
 
     private boolean hasPlainMaps() {

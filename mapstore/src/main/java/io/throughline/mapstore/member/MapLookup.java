@@ -8,6 +8,7 @@ import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
 import io.throughline.mapstore.hazelcast.node.MapConfigs;
 import io.throughline.mapstore.settings.GivenSettings;
 import io.throughline.mapstore.settings.MapAdditions;
+import io.throughline.mapstore.settings.UndeclaredMapSettings;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -40,10 +41,15 @@ final class MapLookup implements ConfigHooks.Lookup {
     }
 
     @Override
+    public boolean concerns(String map) {
+        return MapAdditions.areMadeAtLookup(grid) || UndeclaredMapSettings.concern(map, grid);
+    }
+
+    @Override
     public MapConfig find(String map) {
         MapConfig found = storing(map)
                 .map(declaration -> MapAdditions.addTo(new MapConfig(entryOf(map, declaration)), declaration, grid))
-                .orElseGet(() -> new MapConfig(settings.given(map)));
+                .orElseGet(() -> UndeclaredMapSettings.applyTo(new MapConfig(settings.given(map)), map, grid));
         return MapAdditions.addNearCache(found, map, settings.ofStart());
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.member;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.FeedStatus;
@@ -66,7 +67,7 @@ public final class MemberStores implements AutoCloseable {
     private final List<Feature> features;
     private final OpenShards shards;
     private final TombstonePurge purge;
-    private final MemoryOnlyMaps memoryOnly;
+    private final ConfiguredMaps configured;
 
     /**
      * @param hazelcast a member that has not joined yet, so that no partition is gained unseen
@@ -91,7 +92,7 @@ public final class MemberStores implements AutoCloseable {
         Patches patches = new Patches(member, config);
 
         this.gridMembers = new GridMembers(gridId, pools);
-        ConfiguredMaps configured = new ConfiguredMaps(member, config);
+        this.configured = new ConfiguredMaps(member, config);
         configured.install(patches, gridMembers);
         patches.guardJoins(gridMembers);
         this.core = new MemberCore(member, tables, patches, routes, connected, meters, whenFenced);
@@ -115,7 +116,7 @@ public final class MemberStores implements AutoCloseable {
                 caches,
                 new StoredCalls(core, caches::beforeGets),
                 new InterceptedMaps(core),
-                new MemberInventory(core, map -> MemoryOnlyMaps.reports(member, config, map)),
+                new MemberInventory(core),
                 new NearCacheSupport(core));
         this.shards = new OpenShards(core, features);
         this.purge = new TombstonePurge(
@@ -130,7 +131,13 @@ public final class MemberStores implements AutoCloseable {
             throw e;
         }
         configured.start(pools);
-        this.memoryOnly = MemoryOnlyMaps.watch(member, config, meters);
+        Gauge.builder(
+                        "throughline.maps.undeclared",
+                        configured,
+                        maps -> maps.undeclared().size())
+                .description("maps that are refused, although Hazelcast's configuration would keep them in memory")
+                .strongReference(true)
+                .register(meters);
     }
 
     private void open(MemberInternals member) {
@@ -160,9 +167,19 @@ public final class MemberStores implements AutoCloseable {
     public MapWiring wire(String map) {
         GridMapConfig mapConfig = config.map(map)
                 .orElseThrow(() -> new RefusedException(
-                        ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + config.missing(map), null));
+                        ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + whyRefused(map), null));
 
         return new MapWiring(core, core.tables().follow(mapConfig), features);
+    }
+
+    private String whyRefused(String map) {
+        if (config.patterns().excludes(map)) {
+            return "Hazelcast's configuration gives Throughline's store to map '" + map
+                    + "', which is under excluded-maps. Give it an entry of its own without map-store";
+        }
+        return config.declarationOf(map).isPresent()
+                ? config.missing(map)
+                : config.missing(map) + ". To keep it in memory only, list it under excluded-maps";
     }
 
     /**
@@ -211,9 +228,9 @@ public final class MemberStores implements AutoCloseable {
         return ClockDifference.of(hazelcast).remark();
     }
 
-    /** Maps in this member's memory that nobody has declared, where throughline.yaml doesn't say what becomes of such. */
+    /** Returns the maps that are refused although Hazelcast's configuration would keep them in memory. */
     public List<String> undeclaredMaps() {
-        return memoryOnly.names();
+        return configured.undeclared();
     }
 
     /** Of the maps with {@code initial-load}, on the member that loads them; else empty. */

@@ -192,10 +192,6 @@ public final class HazelcastSettings {
                 missing.add("\"" + StringPartitioningStrategy.getBaseName(map.name()) + "\": *written-through");
             }
         }
-        if (grid.undeclaredMaps() == UndeclaredMaps.REFUSE && !UndeclaredMapSettings.areStored(hazelcast)) {
-            missing.add("default: *written-through");
-            missing.add("\"__*\": {}");
-        }
         if (!missing.isEmpty()) {
             throw new StartRefusedException("hazelcast.yaml lacks maps that " + grid.file() + " asks for. Add below its"
                     + " 'map:', with *written-through as in the shipped file: " + String.join(", and ", missing));

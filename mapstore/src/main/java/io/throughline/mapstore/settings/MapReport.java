@@ -62,7 +62,7 @@ public final class MapReport {
     public static String of(String map, MapConfig entry, GridConfig grid) {
         Line line = grid.map(map)
                 .map(declaration -> storedLine(map, entry, declaration, grid))
-                .orElseGet(() -> memoryLine(map, grid.whyLeftInMemory(map)));
+                .orElseGet(() -> unstoredLine(map, entry, grid, grid.whyLeftInMemory(map)));
         return shown(map + ". Stored: " + line.stored() + ". " + String.join(" ", line.differences()))
                 .strip();
     }
@@ -70,10 +70,15 @@ public final class MapReport {
     private static Line line(String map, MapConfig entry, @Nullable GridMapConfig declaration, GridConfig grid) {
         return declaration != null && StoredMap.takes(declaration, entry)
                 ? storedLine(map, entry, declaration, grid)
-                : memoryLine(map, GivenSettings.whyInMemory(entry).filter(reason -> declaration != null));
+                : unstoredLine(
+                        map, entry, grid, GivenSettings.whyInMemory(entry).filter(reason -> declaration != null));
     }
 
-    private static Line memoryLine(String map, Optional<String> reason) {
+    private static Line unstoredLine(String map, MapConfig entry, GridConfig grid, Optional<String> reason) {
+        if (UndeclaredMapSettings.refusesDespite(entry, map, grid)) {
+            return new Line(
+                    map, "no", List.of("It is refused, because throughline.yaml neither declares nor excludes it."));
+        }
         return new Line(
                 map,
                 "no",

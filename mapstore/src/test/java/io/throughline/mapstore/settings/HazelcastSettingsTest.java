@@ -108,7 +108,7 @@ class HazelcastSettingsTest {
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessage("hazelcast.yaml lacks maps that throughline.yaml asks for. Add below its 'map:', with"
                         + " *written-through as in the shipped file: \"kv\": *written-through, and \"orders\":"
-                        + " *written-through, and default: *written-through, and \"__*\": {}");
+                        + " *written-through");
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a grid refuses whose file has neither {@code undeclared-maps} nor {@code whole-map-calls}. */
 @ExtendWith(SharedShards.class)
@@ -44,7 +46,9 @@ class RefusedMapsTest {
         grid = EmbeddedGrid.start(
                 database,
                 2,
-                yaml -> GridDatabase.DEFAULTS + yaml + "  orders@eu: {value-format: text, schema: orders_eu}\n");
+                yaml -> GridDatabase.DEFAULTS + yaml + "  orders@eu: {value-format: text, schema: orders_eu}\n"
+                        + "excluded-maps: [scratch, 'carts-*', '__library.*']\n",
+                config -> config.addMapConfig(new MapConfig("invoices")).addMapConfig(new MapConfig("carts-*")));
         client = grid.newClient();
     }
 
@@ -112,16 +116,24 @@ class RefusedMapsTest {
     }
 
     @Test
-    void a_map_that_is_configured_by_hand_is_the_plain_cache_that_was_asked_for() {
+    void neither_an_entry_of_hazelcast_nor_two_underscores_keep_a_map_in_memory() {
         grid.member(0).getConfig().addMapConfig(new MapConfig("sessions-*"));
-        IMap<String, String> sessions = client.getMap("sessions-eu");
-        sessions.set("k", "v");
-        assertThat(sessions.get("k")).isEqualTo("v");
+        grid.awaitSafe();
+
+        for (String name : List.of("invoices", "sessions-eu", "__orders")) {
+            for (HazelcastInstance member : grid.members()) {
+                assertThatThrownBy(() -> client.getMap(name).set(grid.keyOn(member, "shard-1"), "v"))
+                        .hasMessageContainingAll("[REFUSED MAP_UNDECLARED]", "list it under excluded-maps");
+            }
+        }
+        assertThat(Throughline.of(grid.member(0)).orElseThrow().undeclaredMaps())
+                .containsExactly("invoices", "__orders", "sessions-eu");
     }
 
-    @Test
-    void hazelcasts_own_maps_work() {
-        IMap<String, String> own = grid.member(0).getMap("__mc.anything");
+    @ParameterizedTest
+    @ValueSource(strings = {"__mc.anything", "scratch", "scratch@eu", "carts-eu", "__library.nodes"})
+    void hazelcasts_own_maps_and_excluded_maps_work(String name) {
+        IMap<String, String> own = grid.member(0).getMap(name);
         own.set("k", "v");
         assertThat(own.get("k")).isEqualTo("v");
     }

@@ -77,10 +77,9 @@ record StatusText(GridReport report) {
                     + String.join(", ", outage.members()) + ": " + outage.reason());
         }
         if (!report.undeclaredMaps().isEmpty()) {
-            screen.print("  @|yellow maps in memory only|@: " + String.join(", ", report.undeclaredMaps())
-                    + ". Declare them below 'maps:' in " + report.settings()
-                    + ", or say there what becomes of such maps"
-                    + " (undeclared-maps)");
+            screen.print("  @|yellow undeclared maps|@: " + String.join(", ", report.undeclaredMaps())
+                    + ". Nothing is stored for them. Declare them below 'maps:' in " + report.settings()
+                    + ", or list them under excluded-maps to keep them in memory");
         }
         for (ShardStatus shard : report.shards()) {
             shard.warnings()

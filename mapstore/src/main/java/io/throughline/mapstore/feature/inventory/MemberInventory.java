@@ -7,7 +7,6 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.mapstore.inventory.InventorySource;
-import io.throughline.mapstore.inventory.Structure;
 import io.throughline.mapstore.inventory.Structure.Storage;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.store.Feature;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 /** Offers a member's inventory to the commands and the console, and keeps its log informed. Thread-safe. */
 public final class MemberInventory implements Feature, InventorySource {
@@ -25,13 +23,10 @@ public final class MemberInventory implements Feature, InventorySource {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
 
     private final MemberCore core;
-    private final Predicate<String> loggedElsewhere;
     private final MemoryOnlyLog log = new MemoryOnlyLog();
 
-    /** @param loggedElsewhere the maps that get another warning when they appear */
-    public MemberInventory(MemberCore core, Predicate<String> loggedElsewhere) {
+    public MemberInventory(MemberCore core) {
         this.core = core;
-        this.loggedElsewhere = loggedElsewhere;
     }
 
     @Override
@@ -57,13 +52,9 @@ public final class MemberInventory implements Feature, InventorySource {
         }
         core.patches().mapGets().retain(new MemberMaps(core.member()).names());
         if (!log.isFull()) {
-            log.found(StructureCount.take(core, (id, storage) -> storage == Storage.MEMORY && isNews(id))
+            log.found(StructureCount.take(core, (id, storage) -> storage == Storage.MEMORY && !log.hasNamed(id))
                     .memoryOnly());
         }
-    }
-
-    private boolean isNews(Structure.Id id) {
-        return !log.hasNamed(id) && !(id.kind() == Structure.Kind.MAP && loggedElsewhere.test(id.name()));
     }
 
     @Override

@@ -26,6 +26,11 @@ public final class ConfigHooks {
     /** Answers for Hazelcast's two ways to look a map's settings up. */
     public interface Lookup {
 
+        /** Hazelcast alone answers for all other maps. */
+        default boolean concerns(String map) {
+            return true;
+        }
+
         /** For the {@code findMapConfig} of Hazelcast and of Throughline, which create the map with the result. */
         MapConfig find(String map);
 
@@ -82,7 +87,7 @@ public final class ConfigHooks {
                 "configSearcher",
                 config,
                 hazelcasts -> (name, fallback, kind) -> {
-                    if (!kind.equals(ofMaps)) {
+                    if (!kind.equals(ofMaps) || !lookup.concerns(name)) {
                         return hazelcasts.getConfig(name, fallback, kind);
                     }
                     Supplier<MapConfig> stock = () -> (MapConfig) hazelcasts.getConfig(name, fallback, kind);
