@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from throughline.key_sql import OneColumn, SpeltColumns
-from throughline.table_shape import TableColumn, TableShape, identifier, literal
+from throughline.table_shape import TableShape, identifier, literal
+from throughline.unchanged_fields import field_of, holds, kept_or, readable_cast
 
 # Milliseconds since 1970 on the shard's clock.
 NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
@@ -22,8 +23,6 @@ _NOTE_OTHER_KEY = "set_config('throughline.other_key', 'true', true)"
 _REFUSE_OTHER_KEY = """DO $$ BEGIN IF current_setting('throughline.other_key', true) = 'true' THEN RAISE check_violation USING MESSAGE =
     'a key column is generated, and the value does not generate this key. Put fields that do, or change the key with SQL';
     END IF; END $$"""
-
-_HOLDS_DOCUMENT = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
 
 
 def none_forgotten(id: str) -> str:
@@ -43,20 +42,39 @@ class TableStatements:
         self._keys = f"%(keys)s::{key_type}[]"
         self._key_names = [identifier(part.name) for part in shape.key_parts]
         first = f"target.{self._key_names[0]}"
-        self._key = SpeltColumns(self._name, shape.key_parts, self._keys) if shape.has_spelt_key else OneColumn(first, self._keys)
+        self._key = (
+            SpeltColumns(self._name, shape.key_parts, self._keys)
+            if shape.has_spelt_key
+            else OneColumn(first, self._keys)
+        )
         self._key_is_generated = any(part.generated for part in shape.key_parts)
-        self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
-        self._guards = "throughline.own_row_guard AS row" if shape.own_guards_only else "throughline.row_guard AS row"
-        self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
+        self._batch = (
+            f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
+        )
+        self._guards = (
+            "throughline.own_row_guard AS row"
+            if shape.own_guards_only
+            else "throughline.row_guard AS row"
+        )
+        self._is_guard = (
+            f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
+        )
         self._admitted = f"(SELECT row.admitted[2] FROM {self._guards} WHERE {self._is_guard}) IS NOT NULL"
-        fields = ", ".join(f"{_readable(column)} AS {identifier(column.field)}" for column in shape.columns)
-        columns = ", ".join(f"target.{identifier(column.name)}" for column in shape.columns)
+        fields = ", ".join(
+            f"target.{identifier(column.name)}{readable_cast(column)} AS {identifier(column.field)}"
+            for column in shape.columns
+        )
+        columns = ", ".join(
+            f"target.{identifier(column.name)}" for column in shape.columns
+        )
         # Only the printing is done in UTC, as UserLayout.java explains.
         self._document = f"""(SELECT (ARRAY[set_config('TimeZone', 'UTC', true),
             (SELECT row_to_json(fields.*)::text FROM (SELECT {fields}) AS fields), set_config('TimeZone', NULL, true)])[2]
             FROM (SELECT {columns} OFFSET 0) AS target)"""
-        self._from_sequences = {column.name for column in shape.columns if column.left_to_sequence}
-        self._source = f"""(SELECT batch.key, json_populate_record(ROW((NULL::{self._name}).*)::{self._name}, batch.document::json)
+        self._columns = {column.name: column for column in shape.columns}
+        self._holds_document = holds(shape, "batch.document")
+        self._source = f"""(SELECT batch.key, batch.document,
+            json_populate_record(ROW((NULL::{self._name}).*)::{self._name}, batch.document::json)
             AS fields FROM {self._batch} WHERE {self._admitted} OFFSET 0) AS source"""
 
     def read(self, further: str = "") -> str:
@@ -96,13 +114,18 @@ class TableStatements:
 
     def remember_puts(self) -> list[str]:
         # A trigger may skip an update that changes nothing.
-        taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {_HOLDS_DOCUMENT})")
+        taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {self._holds_document})")
         return [_DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
 
     def remove(self) -> list[str]:
         admitted = f"SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted}"
         delete = f"DELETE FROM {self._table} {self._key.among_keys(admitted)}"
-        return [delete, _DEFERRED_TRIGGERS, self._remember("NOT " + self._has_row("")), _DEFERRED_TRIGGERS]
+        return [
+            delete,
+            _DEFERRED_TRIGGERS,
+            self._remember("NOT " + self._has_row("")),
+            _DEFERRED_TRIGGERS,
+        ]
 
     def put_if_absent(self, columns: Sequence[str]) -> list[str]:
         names, values = self._inserted(columns)
@@ -110,13 +133,17 @@ class TableStatements:
             WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key.equals("source.key")} OFFSET 0)
             ON CONFLICT ({", ".join(self._key_names)}) DO NOTHING RETURNING {self._key.sent} AS key"""
         not_taken = f" AND (SELECT row.admitted[1] FROM {self._guards} WHERE {self._is_guard}) = ANY (%(ids)s::bigint[])"
-        return self._remember_if_returned(insert, self._note_missing("true") + not_taken)
+        return self._remember_if_returned(
+            insert, self._note_missing("true") + not_taken
+        )
 
     def replace(self, columns: Sequence[str]) -> list[str]:
         matching = f"""{self._source}
             WHERE {self._key.joins_source} AND {self._document} = %(expected)s"""
         if not columns:
-            return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
+            return self._remember_if_returned(
+                f"SELECT source.key FROM {self._table}, {matching}"
+            )
         update = f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key.sent} AS key"
         if self._key_is_generated:
             update += f", CASE WHEN ({self._key.equals('source.key')}) IS NOT TRUE THEN {_NOTE_OTHER_KEY} END"
@@ -124,36 +151,58 @@ class TableStatements:
 
     def outcome(self) -> str:
         return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
-                (SELECT {self._document} FROM {self._table} WHERE {self._key.equals('batch.key')}), row.attempts, {NOW}
+                (SELECT {self._document} FROM {self._table} WHERE {self._key.equals("batch.key")}), row.attempts, {NOW}
             FROM unnest({self._keys}, %(ids)s::bigint[]) WITH ORDINALITY AS batch (key, id, number)
             LEFT JOIN LATERAL (SELECT * FROM {self._guards} WHERE {self._is_guard} OFFSET 0) AS row ON true
             ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
-        names = ", ".join([*self._without_generated(self._key_names), *map(identifier, columns)])
-        key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
-        values = ", ".join([*self._without_generated(self._key.columns_of(key)), *map(self._sparing_sequence, columns)])
+        names = ", ".join(
+            [*self._without_generated(self._key_names), *map(identifier, columns)]
+        )
+        key = (
+            "source.key"
+            if self._shape.inserts_keys
+            else "throughline.refuse_new_key(source.key)"
+        )
+        values = ", ".join(
+            [
+                *self._without_generated(self._key.columns_of(key)),
+                *map(self._sparing_sequence, columns),
+            ]
+        )
         return f"({names}) OVERRIDING SYSTEM VALUE" if names else "", values
 
     def _without_generated(self, of_key_parts: list[str]) -> list[str]:
-        return [each for each, part in zip(of_key_parts, self._shape.key_parts, strict=True) if not part.generated]
+        return [
+            each
+            for each, part in zip(of_key_parts, self._shape.key_parts, strict=True)
+            if not part.generated
+        ]
 
     def _note_missing(self, condition: str) -> str:
-        has_row = self._has_row(f" AND (cardinality({self._keys}) = 1 OR {_HOLDS_DOCUMENT})")
+        has_row = self._has_row(
+            f" AND (cardinality({self._keys}) = 1 OR {self._holds_document})"
+        )
         return f"SELECT {_NOTE_OTHER_KEY} FROM {self._batch} WHERE {condition} AND NOT {has_row}"
 
     def _refuse_other_key(self, *notes: str) -> list[str]:
         return [*notes, _REFUSE_OTHER_KEY] if self._key_is_generated else []
 
     def _assignments(self, columns: Sequence[str]) -> str:
-        return "SET " + ", ".join(f"{identifier(name)} = {self._updated_value(name)}" for name in columns)
+        return "SET " + ", ".join(
+            f"{identifier(name)} = {kept_or(self._columns[name], self._updated_value(name))}"
+            for name in columns
+        )
 
     def _updated_value(self, column: str) -> str:
-        return self._sparing_sequence(column, f" OR {_field(column)} = target.{identifier(column)}")
+        return self._sparing_sequence(
+            column, f" OR {field_of(column)} = target.{identifier(column)}"
+        )
 
     def _sparing_sequence(self, column: str, harmless: str = "") -> str:
-        field = _field(column)
-        if column not in self._from_sequences:
+        field = field_of(column)
+        if not self._columns[column].left_to_sequence:
             return field
         words = literal(f" together with {column} = ")
         return f"""CASE WHEN {field} IS NULL{harmless} THEN {field}
@@ -164,7 +213,11 @@ class TableStatements:
 
     def _remember_if_returned(self, write: str, *notes: str) -> list[str]:
         returned = "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)"
-        return [f"WITH throughline_written AS ({write}) {self._remember(returned)}", *self._refuse_other_key(*notes), _DEFERRED_TRIGGERS]
+        return [
+            f"WITH throughline_written AS ({write}) {self._remember(returned)}",
+            *self._refuse_other_key(*notes),
+            _DEFERRED_TRIGGERS,
+        ]
 
     def _remember(self, taken: str) -> str:
         return f"""UPDATE {self._guards} SET admitted = CASE WHEN NOT batch.taken THEN row.admitted[1:1] END,
@@ -172,13 +225,3 @@ class TableStatements:
                 not_before = CASE WHEN batch.taken THEN row.admitted[2] ELSE row.not_before END
             FROM (SELECT batch.key, {taken} AS taken FROM {self._batch} OFFSET 0) AS batch
             WHERE {self._is_guard} AND row.key = ANY ({self._keys}::text[]) AND row.admitted[2] IS NOT NULL"""
-
-
-def _readable(column: TableColumn) -> str:
-    """An extension may give its type a JSON form that PostgreSQL cannot read back."""
-    cast = "" if column.kind else "::text[]" if column.array else "::text"
-    return f"target.{identifier(column.name)}{cast}"
-
-
-def _field(column: str) -> str:
-    return f"(source.fields).{identifier(column)}"

@@ -94,6 +94,10 @@ class StatementVectorsTest {
                 onUserTable(TableShape.Kind.BIGINT, true),
                 "{\"tags\": [\"a\"], \"total\": 1, \"share\": 1.50}",
                 actual.putObject("long keys from a sequence"));
+        describe(
+                withDocuments(),
+                "{\"json\": 1, \"jsonb\": 1, \"float8\": 1}",
+                actual.putObject("documents and a double"));
         describe(onUserTable(TableShape.Kind.UUID, false), "{}", actual.putObject("uuid keys and no fields"));
         describe(
                 withCompositeKey(true),
@@ -130,6 +134,21 @@ class StatementVectorsTest {
                 "\"s\".\"it's {5%} \\\"",
                 false, key, 0, keyFromSequence, columns, false, List.of(new TableShape.KeyPart(key, 0, false)));
         return onUserTable(shape, keyKind.keyFormat().orElseThrow());
+    }
+
+    private static GridMapConfig withDocuments() {
+        Column key = new Column("id", "id", TableShape.Kind.TEXT, false, true, false);
+        List<Column> columns = List.of(
+                ofType("json", TableShape.Kind.JSON),
+                ofType("jsonb", TableShape.Kind.JSON),
+                ofType("float8", TableShape.Kind.DOUBLE));
+        List<KeyPart> parts = List.of(new KeyPart(key, 0, false));
+        return onUserTable(new TableShape("\"s\".\"t\"", false, key, 0, false, columns, false, parts), KeyFormat.TEXT);
+    }
+
+    private static Column ofType(String type, TableShape.Kind kind) {
+        return new Column(
+                type, type, kind, false, false, true, false, new TableShape.BaseType("pg_catalog", type, false));
     }
 
     private static GridMapConfig withGeneratedKey() {

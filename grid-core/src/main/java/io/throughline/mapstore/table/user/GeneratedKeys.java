@@ -64,6 +64,6 @@ record GeneratedKeys(UserLayout layout, UserStatements statements) {
     private String noteMissing(UserStatements.Arrays arrays, String condition) {
         return "SELECT " + NOTE + " FROM " + UserStatements.documents(arrays) + " WHERE " + condition + " AND NOT "
                 + statements.hasRow(
-                        " AND (cardinality(" + arrays.keys() + ") = 1 OR " + UserLayout.holds("batch.document") + ")");
+                        " AND (cardinality(" + arrays.keys() + ") = 1 OR " + layout.holds("batch.document") + ")");
     }
 }

@@ -178,7 +178,7 @@ final class UserBatches implements Table.Batches, ComputedRows {
                 layout,
                 puts,
                 arrays -> "SELECT batch.key FROM " + UserStatements.documents(arrays) + " WHERE "
-                        + statements.hasRow(" AND " + UserLayout.holds("batch.document")));
+                        + statements.hasRow(" AND " + layout.holds("batch.document")));
         Set<Key> keys = new HashSet<>();
         try (PreparedStatement statement = sql.prepare(connection);
                 ResultSet rows = statement.executeQuery()) {

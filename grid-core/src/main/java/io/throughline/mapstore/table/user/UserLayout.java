@@ -62,17 +62,18 @@ record UserLayout(TableShape shape, KeyType keyType) {
         return TargetColumns.inUtc(
                 shape.columns(),
                 shape.columns().stream()
-                        .map(column -> readable(column) + " AS " + TableShape.quoted(column.field()))
+                        .map(column -> TargetColumns.column(column) + readableCast(column) + " AS "
+                                + TableShape.quoted(column.field()))
                         .collect(Collectors.joining(
                                 ", ", "(SELECT row_to_json(fields.*)::text FROM (SELECT ", ") AS fields)")));
     }
 
     /** An extension may give its type a JSON form that PostgreSQL cannot read back. */
-    private static String readable(Column column) {
+    static String readableCast(Column column) {
         if (column.kind() != Kind.OTHER) {
-            return TargetColumns.column(column);
+            return "";
         }
-        return TargetColumns.column(column) + (column.array() ? "::text[]" : "::text");
+        return column.array() ? "::text[]" : "::text";
     }
 
     /**
@@ -88,7 +89,7 @@ record UserLayout(TableShape shape, KeyType keyType) {
     }
 
     /** Returns the condition that the row already has what a JSON text would write. */
-    static String holds(String json) {
-        return "row_to_json(json_populate_record(target.*, " + json + "::json))::text = row_to_json(target.*)::text";
+    String holds(String json) {
+        return UnchangedFields.holds(shape, json);
     }
 }

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.table.user;
 
+import static io.throughline.mapstore.table.user.UnchangedFields.field;
+
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.table.RowGuard;
 import io.throughline.mapstore.table.RowGuards;
@@ -115,8 +117,8 @@ final class UserStatements {
 
     /** {@code OFFSET 0} keeps PostgreSQL from parsing a document once for each column. */
     private String source(Arrays arrays, String condition) {
-        return "(SELECT batch.key, " + layout.fieldsOf("batch.document") + " AS fields FROM " + documents(arrays)
-                + " WHERE " + condition + " OFFSET 0) AS source";
+        return "(SELECT batch.key, batch.document, " + layout.fieldsOf("batch.document") + " AS fields FROM "
+                + documents(arrays) + " WHERE " + condition + " OFFSET 0) AS source";
     }
 
     static String documents(Arrays arrays) {
@@ -125,7 +127,7 @@ final class UserStatements {
 
     private static String assignments(List<Column> columns) {
         return columns.stream()
-                .map(column -> column.quotedName() + " = " + updatedValue(column))
+                .map(column -> column.quotedName() + " = " + UnchangedFields.keptOr(column, updatedValue(column)))
                 .collect(Collectors.joining(", ", "SET ", ""));
     }
 
@@ -174,10 +176,6 @@ final class UserStatements {
         return """
                 CASE WHEN %1$s IS NULL%2$s THEN %1$s
                 WHEN throughline.refuse_new_key(concat(source.key, %3$s, %1$s, ' (leave that field out)')) IS NULL THEN NULL END""".formatted(field(column), harmless, SqlTerms.literal(" together with " + column.name() + " = "));
-    }
-
-    private static String field(Column column) {
-        return "(source.fields)." + column.quotedName();
     }
 
     /**
@@ -229,7 +227,7 @@ final class UserStatements {
 
     /** Returns the condition that the row of {@code batch.key} has taken a put. A trigger may skip an update that changes nothing. */
     String tookPut() {
-        return hasRow(" AND (" + WRITTEN + " OR " + UserLayout.holds("batch.document") + ")");
+        return hasRow(" AND (" + WRITTEN + " OR " + layout.holds("batch.document") + ")");
     }
 
     /** @param further empty, or a further condition on the row of {@code batch.key} that begins with AND */

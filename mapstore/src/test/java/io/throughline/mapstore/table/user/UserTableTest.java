@@ -121,6 +121,9 @@ class UserTableTest {
                 AS 'BEGIN UPDATE shop.totals SET changes = changes + 1; RETURN NULL; END';
             CREATE TRIGGER counted AFTER UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION count_change();
             CREATE TABLE changing (id integer PRIMARY KEY, price real, old text);
+            CREATE TABLE wallets (id integer PRIMARY KEY, name text, balance numeric, rate numeric, zero float8, nothing jsonb NOT NULL,
+                spelt json, beyond json, shifted text[], padded bpchar);
+            CREATE TRIGGER quiet BEFORE UPDATE ON wallets FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
             CREATE TABLE widened (id integer PRIMARY KEY, price real);
             CREATE TABLE queried (LIKE types INCLUDING ALL);
             CREATE TABLE people (id integer PRIMARY KEY, name text, email text, visits integer);
@@ -150,6 +153,7 @@ class UserTableTest {
             + Shop.map("invoices")
             + Shop.map("accounts")
             + Shop.map("changing")
+            + Shop.map("wallets")
             + Shop.map("widened", "value-format: columns")
             + Shop.map("queried")
             + Shop.map("people", "value-format: columns")
@@ -256,6 +260,35 @@ class UserTableTest {
             await().until(() -> heard.contains(json(customer(id, "a", "7.00"))));
         }
         assertThat(heard).allMatch(value -> value.toString().contains("shout"));
+    }
+
+    @Test
+    void a_row_that_is_read_and_put_back_changes_in_no_other_column() {
+        shop.execute("""
+                INSERT INTO shop.wallets VALUES (1, 'Ada', 1234.123456789012345678, 1.50, '-0', 'null',
+                    ' {"b": 1.10,  "a": "\\u00e9"} ', '[1e999999] ', '[0:1]={a,b}', 'a  ')""");
+        String whole = "SELECT wallets::text FROM shop.wallets WHERE id = 1";
+        String before = shop.query(whole).get(0);
+        IMap<Integer, HazelcastJsonValue> wallets = client.getMap("wallets");
+        HazelcastJsonValue respelt = json("{'name':'Eve','rate':1.5,'zero':0,'spelt':{'b':1.1,'a':'é'}}");
+
+        wallets.set(1, new HazelcastJsonValue(String.valueOf(wallets.get(1)).replace("Ada", "Eve")));
+        // The table's trigger skips this update.
+        grid.member(0).getMap("wallets").set(1, respelt);
+        assertThatThrownBy(() -> wallets.set(1, json("{'balance':1234.1234567890124}")))
+                .hasMessageContaining("rounds balance = 1234.123456789012345678 to a double");
+
+        assertThat(shop.query(whole)).containsExactly(before.replace("Ada", "Eve"));
+
+        wallets.set(
+                1,
+                json("{'balance':'1234.1234567890124','rate':null,'nothing':0,'spelt':{'a':'é','b':1.1},'beyond':1,"
+                        + "'shifted':['a']}"));
+        assertHolds(
+                wallets,
+                1,
+                "{'id':1,'name':'Eve','balance':1234.1234567890124,'rate':null,'zero':-0,'nothing':0,"
+                        + "'spelt':{'a':'é','b':1.1},'beyond':1,'shifted':['a'],'padded':'a'}");
     }
 
     @Test
