@@ -37,7 +37,7 @@ hazelcast:
       enabled: false
 
   map:
-    # Text. In SQL: SELECT value FROM kv.entries WHERE key = '…'
+    # Text. In SQL: SELECT value FROM kv.living WHERE key = '…'
     kv: &written-through
       in-memory-format: BINARY
       # Each entry has two backup replicas on other members. A put returns when both have it.

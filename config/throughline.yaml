@@ -51,8 +51,8 @@ shards:
 
 # Timeouts, limits and switches are in the blocks connections, write, read, attempts, fallback, console and speed-ups.
 
-# The maps that are written through. Each has a PostgreSQL schema of its own on every shard, with a table "entries":
-#   SELECT value FROM kv.entries WHERE key = 'a'
+# The maps that are written through. Each has a PostgreSQL schema of its own on every shard, with a view of its entries:
+#   SELECT value FROM kv.living WHERE key = 'a'
 # A key-format is text (String, the default), long, integer or uuid. Keys and values of every type have the format any.
 # A value-format is text (String), json (HazelcastJsonValue) or binary (byte[]). With "refresh-ahead: 0.8" an entry that is read in the
 # last fifth of its time to live is loaded anew in the background, so that nobody waits for what is read all the time.

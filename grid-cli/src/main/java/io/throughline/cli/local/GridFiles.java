@@ -61,7 +61,7 @@ public final class GridFiles {
 
             # semantics: cache    # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
-            # The maps that are written through. SELECT value FROM kv.entries …
+            # The maps that are written through. SELECT value FROM kv.living …
             maps:
               kv: {value-format: text}
               documents: {value-format: json}

@@ -32,6 +32,11 @@ final class SchemaHistory {
 
     private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
 
+    /** After a schema has been renamed, the text of its function still names the former one. */
+    private static final String FIND_VIEW = """
+            SELECT FROM pg_namespace AS schema JOIN pg_class ON relnamespace = schema.oid JOIN pg_proc ON pronamespace = schema.oid
+            WHERE nspname = ? AND relname = 'living' AND proname = 'living_rows' AND strpos(prosrc, '"' || nspname || '".entries') > 0""";
+
     private final String shard;
     private final DataSource owner;
     private final String ownerRole;
@@ -57,6 +62,17 @@ final class SchemaHistory {
     void migrateMap(Table table) {
         migrate(table.config().schema(), "map", placeholders(table));
         SqlFiles.laterScripts(table).forEach(file -> runLater(file, table));
+        if (!hasView(table.config().schema())) {
+            runLater("view/living.sql", table);
+        }
+    }
+
+    private boolean hasView(String schema) {
+        try (Connection connection = owner.getConnection()) {
+            return Queries.prepared(connection, FIND_VIEW, schema).hasRows();
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
     }
 
     static Map<String, String> placeholders(Table table) {

@@ -9,11 +9,14 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.fixture.StepwiseMove;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.SchemaCheck;
+import io.throughline.mapstore.schema.SqlFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -53,6 +56,66 @@ class SchemaMigrationTest {
         SchemaMigration.migrate(database.config());
 
         assertThat(everything(database)).isEqualTo(before);
+    }
+
+    @Test
+    void the_view_of_living_entries_follows_its_table_and_gives_no_right(GridDatabase database) {
+        GridConfig config = database.config(
+                database.yaml() + "  'app-*': {key-format: any, value-format: any, schema: app, entry-ttl: row}\n");
+        SchemaMigration.migrate(config);
+        database.execute("shard-1", """
+                DROP FUNCTION kv.living_rows, kv.served_partitions CASCADE;
+                INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('a', 1, 'v', now()), ('b', 1, 'v', now()), ('c', 1, NULL, now());
+                INSERT INTO app.entries (map, key, partition, value, written_at, expires_at)
+                VALUES ('app-1', '12345678', 1, 'v', now(), now()), ('app-2', '12345678', 1, 'v', now(), now() + '1h')""");
+        SchemaMigration.migrate(config);
+        String keys = "SELECT key FROM kv.living ORDER BY key";
+
+        assertThat(database.query("shard-1", "SELECT map FROM app.living")).containsExactly("app-2");
+        assertThat(database.query("shard-1", keys)).containsExactly("a", "b");
+        assertThat(String.join("\n", database.query("shard-1", "EXPLAIN SELECT value FROM kv.living WHERE key = 'a'")))
+                .contains("Index Cond: (key = ");
+        database.execute(
+                "shard-1",
+                "ALTER TABLE kv.entries ADD IF NOT EXISTS expires_at timestamptz; UPDATE kv.entries SET expires_at = now() WHERE key = 'a'");
+        assertThat(database.query("shard-1", keys)).containsExactly("b");
+        database.execute("shard-1", "ALTER TABLE kv.entries DROP expires_at");
+        assertThat(database.query("shard-1", keys)).containsExactly("a", "b");
+
+        String asReader = "SET ROLE pg_monitor; SELECT count(*) FROM kv.living";
+        database.execute("shard-1", "GRANT USAGE ON SCHEMA kv TO pg_monitor");
+        assertThatThrownBy(() -> database.execute("shard-1", asReader))
+                .hasStackTraceContaining("permission denied for table entries");
+        database.execute("shard-1", "GRANT SELECT ON kv.entries TO pg_monitor; " + asReader);
+    }
+
+    @Test
+    void the_view_of_living_entries_has_no_copies_of_a_move_and_fails_where_rows_are_missing(GridDatabase database)
+            throws Exception {
+        SchemaMigration.migrate(database.config());
+        StepwiseMove.enable(database, database.config());
+        int partition = INITIAL.partitionsOf("shard-1").get(0);
+        database.execute(
+                "shard-1",
+                "INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('a', " + partition
+                        + ", 'v', now())");
+        String keys = "SELECT key FROM kv.living";
+
+        StepwiseMove move = new StepwiseMove(database, List.of(partition), "shard-1", "shard-2").copy();
+        assertThat(database.query("shard-1", keys)).containsExactly("a");
+        assertThat(database.query("shard-2", keys)).isEmpty();
+        move.decide().publish();
+        assertThat(database.sum("SELECT count(*) FROM kv.entries")).isEqualTo(2);
+        assertThat(database.query("shard-1", keys)).isEmpty();
+        assertThat(database.query("shard-2", keys)).containsExactly("a");
+        database.execute(
+                "shard-2",
+                "GRANT USAGE ON SCHEMA kv TO pg_monitor; GRANT SELECT ON kv.entries TO pg_monitor; SET ROLE pg_monitor; "
+                        + keys);
+
+        database.execute("shard-2", SqlFiles.script("routes/missing.sql", Map.of("partitions", "" + partition)));
+        assertThatThrownBy(() -> database.execute("shard-2", keys + " WHERE key = 'lost'"))
+                .hasStackTraceContaining("are missing since a restore");
     }
 
     @Test
