@@ -87,7 +87,7 @@ class TutorialTest {
 
         List<String> reading = page.blocksOf("Reading rows", "sql");
         assertThat(psql.run(reading.get(0))).isEqualTo("world\n1\nhello\n");
-        assertThat(psql.run(reading.get(1) + "SET ROLE reporting; SELECT value FROM kv.entries WHERE key = 'hello';"))
+        assertThat(psql.run(reading.get(1) + "SET ROLE reporting; SELECT value FROM kv.living WHERE key = 'hello';"))
                 .isEqualTo("world\n");
 
         List<String> changing = page.blocksOf("Changing rows", "sql");
