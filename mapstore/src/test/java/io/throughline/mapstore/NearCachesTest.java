@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -46,6 +47,9 @@ class NearCachesTest {
               watched: {value-format: text, outside-writes: seen-at-once}
               emptied: {value-format: text, outside-writes: seen-at-once}
               cleared: {value-format: text}
+              stock: {value-format: text}
+              destroyed: {value-format: text}
+              ordinary: {value-format: text, semantics: plain}
               "own-*": {value-format: text, whole-map-calls: stored}
             """;
 
@@ -58,7 +62,8 @@ class NearCachesTest {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml + MAPS, config -> {
             config.setProperty("hazelcast.map.invalidation.batchfrequency.seconds", "3600")
                     .setProperty("hazelcast.invalidation.reconciliation.interval.seconds", "0")
-                    .addMapConfig(new MapConfig("plain"));
+                    .addMapConfig(new MapConfig("plain"))
+                    .addMapConfig(new MapConfig("ordinary").setNearCacheConfig(new NearCacheConfig()));
             HazelcastSettings.addNearCache(config, "blobs");
             HazelcastSettings.addNearCache(config, "own-whole");
         });
@@ -80,7 +85,11 @@ class NearCachesTest {
     }
 
     private IMap<String, String> rememberedAsAbsent(String name, String key) {
-        IMap<String, String> map = client.getMap(name);
+        return rememberedAsAbsent(client, name, key);
+    }
+
+    private static IMap<String, String> rememberedAsAbsent(HazelcastInstance reader, String name, String key) {
+        IMap<String, String> map = reader.getMap(name);
         long hits = statistics(map).getHits();
         await().until(() -> map.get(key) == null && statistics(map).getHits() > hits);
         return map;
@@ -200,6 +209,34 @@ class NearCachesTest {
         assertThat(own.get("c")).isNull();
         assertThat(member.getMap("own-other").getLocalMapStats().getNearCacheStats())
                 .isNull();
+    }
+
+    @Test
+    void a_near_cache_without_a_time_to_live_sees_an_insert_and_a_declared_one_keeps_its_copies() {
+        HazelcastInstance stock = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("*")));
+        try {
+            IMap<String, String> declared = rememberedAsAbsent("stock", "inserted");
+            stock.getMap("destroyed");
+            member.getMap("destroyed").destroy();
+            List<IMap<String, String>> forgetful = List.of(
+                    rememberedAsAbsent(stock, "stock", "inserted"),
+                    rememberedAsAbsent(stock, "ordinary", "inserted"),
+                    rememberedAsAbsent(stock, "destroyed", "inserted"),
+                    rememberedAsAbsent(member, "ordinary", "inserted"));
+
+            List.of("stock", "ordinary", "destroyed").forEach(map -> insert(map, "inserted", "%s"));
+
+            await().untilAsserted(() -> assertThat(forgetful)
+                    .allSatisfy(map ->
+                            assertThat(map.get("inserted")).as(map.getName()).isEqualTo("by SQL")));
+            assertThat(declared.get("inserted")).isNull();
+
+            // A client would log a warning for each message to a listener that it has removed.
+            forgetful.subList(0, 3).forEach(IMap::destroy);
+            await().until(() -> undeclared() == 0);
+        } finally {
+            stock.shutdown();
+        }
     }
 
     @Test

@@ -1,12 +1,22 @@
 package io.throughline.mapstore.feature.nearcache;
 
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
+import io.micrometer.core.instrument.Gauge;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
+import java.time.Duration;
 
-/** Sends invalidations at once, and reports Near Caches with unknown settings. */
-public record NearCacheSupport(MemberCore core) implements Feature {
+/** Sends invalidations at once, and empties the Near Caches that would never forget an old answer by themselves. */
+public final class NearCacheSupport implements Feature {
+
+    private final MemberCore core;
+    private final NearCacheWatch watch;
+
+    public NearCacheSupport(MemberCore core) {
+        this.core = core;
+        this.watch = new NearCacheWatch(core.member().engine(), core.config().storedMaps());
+    }
 
     @Override
     public void install() {
@@ -15,15 +25,16 @@ public record NearCacheSupport(MemberCore core) implements Feature {
     }
 
     private Invalidator prompt(Invalidator hazelcasts) {
-        return new PromptInvalidator(core.member().engine(), core.config().storedMaps(), hazelcasts);
+        return new PromptInvalidator(
+                core.member().engine(), core.config().storedMaps(), hazelcasts, watch::findClients);
     }
 
     @Override
     public void start() {
-        // A plain map promises of a Near Cache what Hazelcast does.
-        NearCacheWatch.start(
-                core.member(),
-                name -> core.config().map(name).filter(map -> !map.isPlain()).isPresent(),
-                core.meters());
+        Gauge.builder("throughline.near.caches.undeclared", watch, NearCacheWatch::undeclaredCount)
+                .description("Near Caches of connected clients that have not declared the supported settings")
+                .strongReference(true)
+                .register(core.meters());
+        core.member().repeat(watch::checkProgress, Duration.ofSeconds(1));
     }
 }

@@ -1,68 +1,134 @@
 package io.throughline.mapstore.feature.nearcache;
 
-import com.hazelcast.client.Client;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.node.MemberMaps;
+import com.hazelcast.client.impl.ClientEndpoint;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.internal.nearcache.NearCache;
+import com.hazelcast.internal.nearcache.impl.invalidation.SingleNearCacheInvalidation;
+import com.hazelcast.map.impl.EventListenerFilter;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.nearcache.invalidation.UuidFilter;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.eventservice.impl.EventServiceImpl;
+import com.hazelcast.spi.impl.eventservice.impl.EventServiceSegment;
+import com.hazelcast.spi.impl.eventservice.impl.Registration;
 import io.throughline.mapstore.internal.NearCacheRules;
-import java.time.Duration;
-import java.util.HashSet;
+import io.throughline.mapstore.writer.GridMembers;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
 /**
- * Reports the clients that near-cache a map of the grid and have not declared the supported settings. Such a Near Cache may have no time
- * to live, and then keeps an old value for ever once an invalidation is lost. Thread-safe.
+ * Empties, every five seconds, each Near Cache of a stored map that is not known to have a time to live. No invalidation could end all its
+ * old answers: SQL can insert a row that it remembers as absent, and a member can die with the entries whose expiry it waits for.
+ *
+ * <p>A member sees neither the settings of a client nor those of a member without Throughline. A client's label declares them, and spares
+ * its Near Cache. Only the members that a client is connected to see its labels, so each member looks after its own clients. They all go by
+ * the cluster's time, so a client of many members is emptied by all of them within one second. Thread-safe.
  */
 final class NearCacheWatch {
 
-    private static final Logger log = LoggerFactory.getLogger(NearCacheWatch.class);
+    private static final long PERIOD_MILLIS = TimeUnit.SECONDS.toMillis(NearCacheRules.TTL_SECONDS);
 
-    private record Undeclared(UUID client, String map) {}
-
-    private final MemberInternals member;
+    private final NodeEngineImpl engine;
     private final Predicate<String> storedMaps;
-    private volatile Set<Undeclared> undeclared = Set.of();
 
-    private NearCacheWatch(MemberInternals member, Predicate<String> storedMaps) {
-        this.member = member;
+    /** Has the listeners of the clients' undeclared Near Caches. Destroying a map removes them from Hazelcast, but not from here. */
+    private final Map<Registration, ClientEndpoint> undeclared = new ConcurrentHashMap<>();
+
+    /** Only {@link #checkProgress} uses this. */
+    private long emptiedInPeriod;
+
+    NearCacheWatch(NodeEngineImpl engine, Predicate<String> storedMaps) {
+        this.engine = engine;
         this.storedMaps = storedMaps;
     }
 
-    /** It searches every second for as long as the member lives. */
-    static void start(MemberInternals member, Predicate<String> storedMaps, MeterRegistry meters) {
-        NearCacheWatch watch = new NearCacheWatch(member, storedMaps);
-        Gauge.builder("throughline.near.caches.undeclared", watch, found -> found.undeclared.size())
-                .description("Near Caches of connected clients that have not declared the supported settings")
-                .strongReference(true)
-                .register(meters);
-        member.repeat(watch::search, Duration.ofSeconds(1));
+    int undeclaredCount() {
+        return undeclared.size();
     }
 
-    private void search() {
-        MemberMaps maps = new MemberMaps(member);
-        Set<Undeclared> found = new HashSet<>();
-        for (String map : maps.nearCachedNames().stream().filter(storedMaps).toList()) {
-            for (Client client : maps.clientsWithNearCache(map)) {
-                Undeclared nearCache = new Undeclared(client.getUuid(), map);
-                if (!NearCacheRules.isDeclared(client.getLabels(), map)
-                        && found.add(nearCache)
-                        && !undeclared.contains(nearCache)) {
-                    log.warn(
-                            "The client {} at {} has a Near Cache for map {} whose settings this member cannot see."
-                                    + " Without a time to live it can serve an old value for ever. Use the settings"
-                                    + " of docs/guides/clients.md#near-caches, which include the label {}",
-                            client.getName(),
-                            client.getSocketAddress(),
-                            map,
-                            NearCacheRules.label(map));
-                }
+    /** Must be called every second, by one thread at a time. */
+    void checkProgress() {
+        findClients();
+        Set<Registration> registered = registrations();
+        undeclared
+                .entrySet()
+                .removeIf(cache -> !registered.contains(cache.getKey()) && !listens(cache.getValue(), cache.getKey()));
+        long period = engine.getClusterService().getClusterTime() / PERIOD_MILLIS;
+        if (period != emptiedInPeriod) {
+            emptiedInPeriod = period;
+            undeclared.keySet().forEach(this::empty);
+            registered.stream().filter(this::isOfStockMember).forEach(this::empty);
+            emptyOwn();
+        }
+    }
+
+    /** Must also be called before a map is destroyed, because the Near Caches of other clients outlive that. */
+    void findClients() {
+        for (Registration listener : registrations()) {
+            if (!undeclared.containsKey(listener)) {
+                engine.getNode().getClientEngine().getEndpointManager().getEndpoints().stream()
+                        .filter(client -> listener.getFilter() instanceof EventListenerFilter filter
+                                && filter.getEventFilter().eval(client.getUuid()))
+                        .filter(client -> !NearCacheRules.isDeclared(client.getLabels(), listener.getTopic()))
+                        .forEach(client -> undeclared.put(listener, client));
             }
         }
-        undeclared = found;
+    }
+
+    /** Returns the listeners of the stored maps' Near Caches. Each has a filter for the UUID of its client or member. */
+    private Set<Registration> registrations() {
+        EventServiceSegment<?> maps =
+                ((EventServiceImpl) engine.getEventService()).getSegment(MapService.SERVICE_NAME, false);
+        return maps == null
+                ? Set.of()
+                : maps.getRegistrationIdMap().values().stream()
+                        .filter(listener -> listener.getFilter() instanceof EventListenerFilter filter
+                                && filter.getEventFilter() instanceof UuidFilter
+                                && storedMaps.test(listener.getTopic()))
+                        .collect(Collectors.toSet());
+    }
+
+    /**
+     * Tells whether a client still has a listener that Hazelcast has dropped. Its endpoint keeps an action for each listener until the
+     * client removes that or disconnects (5.7.0, {@code ClientEndpointImpl}), and only removing the action shows whether it is there.
+     */
+    private static boolean listens(ClientEndpoint client, Registration listener) {
+        boolean listens = client.removeDestroyAction(listener.getId());
+        if (listens) {
+            client.addDestroyAction(listener.getId(), () -> true);
+        }
+        return listens;
+    }
+
+    private boolean isOfStockMember(Registration listener) {
+        Member subscriber = engine.getClusterService().getMember(listener.getSubscriber());
+        return subscriber != null && !GridMembers.namesItsGrid(subscriber);
+    }
+
+    /** The message takes none of the map's sequence numbers, because the other Near Caches would take the gap for a lost invalidation. */
+    private void empty(Registration listener) {
+        String map = listener.getTopic();
+        engine.getEventService()
+                .publishEvent(
+                        MapService.SERVICE_NAME,
+                        listener,
+                        new SingleNearCacheInvalidation(
+                                null, map, PromptInvalidator.NOBODY, PromptInvalidator.NOBODY, 1),
+                        map.hashCode());
+    }
+
+    private void emptyOwn() {
+        for (NearCache<?, ?> own : engine.<MapService>getService(MapService.SERVICE_NAME)
+                .getMapServiceContext()
+                .getMapNearCacheManager()
+                .listAllNearCaches()) {
+            if (storedMaps.test(own.getName()) && own.getNearCacheConfig().getTimeToLiveSeconds() == 0) {
+                own.clear();
+            }
+        }
     }
 }

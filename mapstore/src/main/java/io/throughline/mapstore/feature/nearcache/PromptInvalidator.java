@@ -23,12 +23,13 @@ import java.util.function.Predicate;
  */
 final class PromptInvalidator extends BatchInvalidator {
 
-    private static final UUID NOBODY = new UUID(0, 0);
+    static final UUID NOBODY = new UUID(0, 0);
 
     private final Predicate<String> maps;
     private final boolean batchesOthers;
+    private final Runnable beforeDestroy;
 
-    PromptInvalidator(NodeEngineImpl engine, Predicate<String> maps, Invalidator hazelcasts) {
+    PromptInvalidator(NodeEngineImpl engine, Predicate<String> maps, Invalidator hazelcasts, Runnable beforeDestroy) {
         super(
                 MapService.SERVICE_NAME,
                 engine.getProperties().getInteger(ClusterProperty.MAP_INVALIDATION_MESSAGE_BATCH_SIZE),
@@ -38,6 +39,14 @@ final class PromptInvalidator extends BatchInvalidator {
                 engine);
         this.maps = maps;
         this.batchesOthers = hazelcasts instanceof BatchInvalidator;
+        this.beforeDestroy = beforeDestroy;
+    }
+
+    /** Hazelcast removes the map's listeners right after this (5.7.0, {@code MapServiceContextImpl.destroyMap}). */
+    @Override
+    public void destroy(String map, UUID source) {
+        beforeDestroy.run();
+        super.destroy(map, source);
     }
 
     @Override

@@ -1,22 +1,18 @@
 package io.throughline.mapstore.hazelcast.node;
 
-import com.hazelcast.client.Client;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.monitor.impl.LocalMapStatsImpl;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.map.impl.EventListenerFilter;
-import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.PartitionContainer;
-import com.hazelcast.map.impl.nearcache.invalidation.UuidFilter;
 import com.hazelcast.map.impl.operation.IsPartitionLoadedOperationFactory;
 import com.hazelcast.map.impl.operation.LoadAllOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.eventservice.EventFilter;
 import com.hazelcast.spi.impl.eventservice.EventRegistration;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
@@ -44,29 +40,6 @@ public final class MemberMaps {
     /** Includes the maps that were only used in transactions, which Hazelcast's public API leaves out. */
     public Set<String> names() {
         return Set.copyOf(context().getMapContainers().keySet());
-    }
-
-    /** Returns the maps whose invalidations a client or a member has asked for. */
-    public List<String> nearCachedNames() {
-        return context().getMapContainers().values().stream()
-                .filter(MapContainer::hasInvalidationListener)
-                .map(MapContainer::getName)
-                .toList();
-    }
-
-    /** Returns the connected clients that have asked for a map's invalidations. Each registration has a filter for its client's UUID. */
-    public List<Client> clientsWithNearCache(String map) {
-        List<EventFilter> listeners = new ArrayList<>();
-        for (EventRegistration registration : engine.getEventService().getRegistrations(MapService.SERVICE_NAME, map)) {
-            if (registration.getFilter() instanceof EventListenerFilter filter
-                    && filter.getEventFilter() instanceof UuidFilter listener) {
-                listeners.add(listener);
-            }
-        }
-        return engine.getNode().getClientEngine().getEndpointManager().getEndpoints().stream()
-                .filter(client -> listeners.stream().anyMatch(listener -> listener.eval(client.getUuid())))
-                .map(Client.class::cast)
-                .toList();
     }
 
     /** Tells whether any listener or query cache may want to hear of a map's expired entries. */
