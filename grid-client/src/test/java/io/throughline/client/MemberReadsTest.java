@@ -372,8 +372,6 @@ class MemberReadsTest {
             lock.execute("BEGIN; LOCK TABLE kv.entries");
             var read = Partitions.inBackground(() -> stock.getAll(Set.of(key)));
             await().until(() -> database.sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
-            // A slow load begins again as an operation.
-            Partitions.awaitOperations(ownerOf(key), key, 1);
             long loading = System.currentTimeMillis();
             // Hazelcast keeps whole seconds.
             await().until(() -> System.currentTimeMillis() > loading + 1_100);

@@ -262,7 +262,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
         List<PendingLoad> free = new ArrayList<>(loads.size());
         for (PendingLoad load : loads) {
             if (writer.owesFor(load.partition())) {
-                load.notStored(NotAllowedException.onItsWay(pool.shard()));
+                load.waitsForItsPartition(NotAllowedException.onItsWay(pool.shard()));
             } else {
                 free.add(load);
             }

@@ -173,7 +173,7 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         return System.nanoTime() - (deadlineNanos - timeout.toNanos());
     }
 
-    final boolean isOverdue() {
+    public final boolean isOverdue() {
         return System.nanoTime() - deadlineNanos >= 0;
     }
 

@@ -20,7 +20,7 @@ public final class PendingLoad extends Pending {
     private volatile @Nullable Object column;
     private volatile @Nullable LoadClaim claim;
     private volatile int knownSize;
-    private volatile boolean onlySmall;
+    private volatile boolean answeredTogether;
     private volatile @Nullable RowTimes times;
     private volatile long askedNanos;
     private final AtomicBoolean decided = new AtomicBoolean();
@@ -72,15 +72,22 @@ public final class PendingLoad extends Pending {
         return knownSize;
     }
 
-    /** To be called before this is submitted. */
-    void givesUpIfLarge() {
-        onlySmall = true;
+    /** Its caller answers many loads at once, so this one fails where it would wait alone. To be called before it is submitted. */
+    void givesUpIfLeftBehind() {
+        answeredTogether = true;
     }
 
     void foundTooLarge(int bytes) {
         knownSize = bytes;
-        if (onlySmall) {
+        if (answeredTogether) {
             fail(overloaded("its row exceeds its share of the query"));
+        }
+    }
+
+    void waitsForItsPartition(Throwable reason) {
+        notStored(reason);
+        if (answeredTogether) {
+            withdraw();
         }
     }
 

@@ -202,7 +202,7 @@ public final class ShardLanes implements AutoCloseable {
     /** As {@link #submitAtOnce}, for loads that belong to no operation. Nothing accounts for their memory, so they give up on large rows. */
     public boolean submitSmallAtOnce(List<PendingLoad> together) {
         shardWriter.use();
-        together.forEach(PendingLoad::givesUpIfLarge);
+        together.forEach(PendingLoad::givesUpIfLeftBehind);
         return loadLane().offerAll(together);
     }
 

@@ -42,6 +42,10 @@ record ClientRead(ClientMessage request, String map, List<Data> keys, int keysSe
                 ? MapGetCodec.encodeResponse(
                         found.isEmpty() ? null : found.get(0).getValue())
                 : MapGetAllCodec.encodeResponse(found);
+        send(answer);
+    }
+
+    void send(ClientMessage answer) {
         ((ServerConnection) request.getConnection()).write(answer.setCorrelationId(request.getCorrelationId()));
     }
 }

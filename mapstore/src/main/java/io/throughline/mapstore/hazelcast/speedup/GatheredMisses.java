@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.ClientPingCodec;
 import com.hazelcast.client.impl.protocol.codec.ClientStatisticsCodec;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,14 +31,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the reads that {@link GatheredHits} has gathered. A cache miss uses {@link UnqueuedLoads}, and so needs no invocation, operation or
- * steps. A read that waits for such a load is <i>open</i>. It never gets an error from here: in any doubt, Hazelcast's own task runs instead.
+ * steps. A read that waits for such a load is <i>open</i>. In any doubt, Hazelcast's own task runs instead.
+ *
+ * <p>A slow load is no reason for that, because the task would load the rows again just when the member or the shard is overloaded. An open
+ * read waits for the whole {@code read.timeout}, and then gets the error that the task would have sent.
  *
  * <p><b>Invariants.</b> An open read becomes Hazelcast's task, and so enters its partition's queue:
  *
  * <ol>
  *   <li>before its connection's next call that may write one of its keys, so that it does not see that write;
- *   <li>before any client's next get or getAll of the same key, so that the reads keep their order, and a crowd of them waits for one load;
- *   <li>if its load takes longer than {@link #PATIENCE_NANOS}, so that Hazelcast's task keeps the timeout.
+ *   <li>before any client's next get or getAll of the same key, so that the reads keep their order, and a crowd of them waits for one load.
  * </ol>
  *
  * <p>Thread-safe. Only a partition's thread opens and ends its reads.
@@ -46,12 +48,6 @@ import org.slf4j.LoggerFactory;
 public final class GatheredMisses {
 
     private static final Logger log = LoggerFactory.getLogger(GatheredMisses.class);
-
-    /** It is above the p99 of a miss on saturated cores, where a second load would do the most harm. */
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /** A read is still open then only if an unexpected error has ended the task that should have settled it. */
-    private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** It bounds the keys of a read, and the open reads of a partition, because each new read is compared with all of those. */
     private static final int FEW = 32;
@@ -86,10 +82,9 @@ public final class GatheredMisses {
 
     /** To be called some times a second, by one thread at a time. */
     public void checkProgress() {
-        long now = System.nanoTime();
         for (Queue<OpenRead> reads : open) {
             if (!reads.isEmpty()) {
-                reads.forEach(read -> read.checkProgress(now));
+                reads.forEach(OpenRead::checkProgress);
             }
         }
     }
@@ -204,7 +199,7 @@ public final class GatheredMisses {
                     return false;
                 }
             }
-            OpenRead miss = new OpenRead(caller, read, hazelcasts);
+            OpenRead miss = new OpenRead(caller, read, UnqueuedLoads.storeOf(records), hazelcasts);
             Group group = new Group(read.map(), lanes.of(read.map(), read.partition()));
             miss.loads = loads.computeIfAbsent(group, first -> new UnqueuedLoads(engine, memory, read.map()))
                     .begin(miss, records);
@@ -226,13 +221,15 @@ public final class GatheredMisses {
         private final long began = System.nanoTime();
         private final Caller caller;
         private final ClientRead read;
+        private final EarlyLoads.Store store;
         private final PartitionSpecificRunnable hazelcasts;
         private final List<Map.Entry<Data, Data>> found = new ArrayList<>();
         private boolean ended;
-        private boolean lost;
+        private boolean timedOut;
         private List<PendingLoad> loads = List.of();
 
-        OpenRead(Caller caller, ClientRead read, PartitionSpecificRunnable hazelcasts) {
+        OpenRead(Caller caller, ClientRead read, EarlyLoads.Store store, PartitionSpecificRunnable hazelcasts) {
+            this.store = store;
             this.caller = caller;
             this.read = read;
             this.hazelcasts = hazelcasts;
@@ -272,20 +269,34 @@ public final class GatheredMisses {
 
         @Override
         public void queue() {
-            if (!ended) {
-                end();
-                loads.forEach(PendingLoad::withdraw);
+            if (ended) {
+                return;
+            }
+            end();
+            HazelcastException timeout = timeout();
+            loads.forEach(PendingLoad::withdraw);
+            if (timeout == null) {
                 PartitionRunners.runNow(hazelcasts);
+            } else {
+                read.send(
+                        engine.getNode().getClientEngine().getExceptionFactory().createExceptionMessage(timeout));
             }
         }
 
-        /** A withdrawn load counts as failed, and so leads to {@link #queue}. */
-        void checkProgress(long now) {
-            if (now - began > PATIENCE_NANOS) {
-                loads.forEach(PendingLoad::withdraw);
+        /** Returns the error of a load that has used up its time, which Hazelcast's task would begin anew. */
+        private @Nullable HazelcastException timeout() {
+            try {
+                loads.stream().filter(PendingLoad::isOverdue).forEach(store::value);
+                return null;
+            } catch (HazelcastException failure) {
+                return failure;
             }
-            if (!lost && now - began > LOST_NANOS) {
-                lost = true;
+        }
+
+        /** A lane that hangs in a socket cannot end its loads. */
+        void checkProgress() {
+            if (!timedOut && loads.stream().allMatch(PendingLoad::isOverdue)) {
+                timedOut = true;
                 queueSoon(partition(), any -> any == this);
             }
         }

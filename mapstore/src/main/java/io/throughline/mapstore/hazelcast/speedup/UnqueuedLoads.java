@@ -95,7 +95,7 @@ final class UnqueuedLoads {
         return loads;
     }
 
-    private static EarlyLoads.Store storeOf(GridRecordStore records) {
+    static EarlyLoads.Store storeOf(GridRecordStore records) {
         return (EarlyLoads.Store) StoreArguments.of(records.getMapContainer()).store();
     }
 

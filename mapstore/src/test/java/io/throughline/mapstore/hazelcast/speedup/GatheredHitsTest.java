@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -149,7 +150,7 @@ class GatheredHitsTest {
     }
 
     @Test
-    void a_slow_miss_withdraws_its_load_and_becomes_an_operation() throws Exception {
+    void a_slow_miss_is_loaded_once_and_needs_no_operation() throws Exception {
         kv.evict(key);
         double before = keysLoaded();
         Future<String> get;
@@ -157,7 +158,10 @@ class GatheredHitsTest {
                 Statement statement = psql.createStatement()) {
             statement.execute("BEGIN; LOCK TABLE kv.entries");
             get = kv.getAsync(key).toCompletableFuture();
-            Partitions.awaitOperations(owner, key, 1);
+            await().until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            await().during(Duration.ofSeconds(1))
+                    .until(() -> Partitions.onPartitionThread(
+                            owner, key, store -> store.getOffloadedOperations().isEmpty()));
         }
 
         assertThat(resultOf(get)).isEqualTo("first");
