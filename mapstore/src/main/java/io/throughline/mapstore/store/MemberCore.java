@@ -27,7 +27,6 @@ import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.Ownership;
 import io.throughline.mapstore.writer.ShardRoutes;
 import io.throughline.mapstore.writer.ShardWriter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -86,7 +85,8 @@ public final class MemberCore {
         this.queues = new OperationQueues(config.partitions());
         this.routes = routes;
         this.connected = connected;
-        this.gains = new Gains(membership);
+        this.gains = new Gains(
+                membership, HazelcastSettings.longestTtl(member.hazelcast().getConfig(), config));
         this.whenFenced = whenFenced;
         this.budgets = LoadBudget.ofShards(shards::size, heapLimits, System::nanoTime);
         connected.all().forEach(access -> shards.add(newShard(access)));
@@ -109,14 +109,11 @@ public final class MemberCore {
 
     private MemberShard newShard(ShardAccess access) {
         String name = access.config().name();
-        Duration lease = config.strictLease()
-                ? HazelcastSettings.longestTtl(member.hazelcast().getConfig(), config)
-                : Duration.ZERO;
         ShardWriter writer = new ShardWriter(
                 new ShardRoutes(name, routes, new ConfirmingCommit(config.durability())),
                 membership,
                 ownership,
-                lease,
+                gains::waitAfterFence,
                 whenFenced);
         int standbyConnections = config.readsFromStandbys() ? config.read().lanes() : 0;
         ShardLanes ofShard = new ShardLanes(

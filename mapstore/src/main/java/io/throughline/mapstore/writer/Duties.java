@@ -75,16 +75,12 @@ public final class Duties {
         gained.put(partition, new Gained(++noted, null, Gain.INHERITED));
     }
 
-    /**
-     * Tells another shard's duties of the gains of some partitions, and of everyone who has left.
-     *
-     * @param waitedOut the partitions whose earlier owner can serve nothing any more, so that no lease must begin for them
-     */
-    synchronized void passOn(Duties other, IntPredicate partitions, IntPredicate waitedOut) {
+    /** Tells another shard's duties of the gains of some partitions, and of everyone who has left. */
+    synchronized void passOn(Duties other, IntPredicate partitions) {
         other.addLeft(left);
         gained.forEach((partition, gain) -> {
             if (partitions.test(partition)) {
-                other.add(partition, gain.from(), waitedOut.test(partition) ? Gain.HANDED_OVER : gain.gain());
+                other.add(partition, gain.from(), gain.gain());
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.writer.Duties.Gain;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -16,11 +17,15 @@ import java.util.stream.Stream;
 public final class Gains {
 
     private final Membership membership;
+    private final Duration ttl;
+    private final PartitionTimes leases = new PartitionTimes();
     private final Map<ShardWriter, IntPredicate> writers = new HashMap<>();
     private UUID self;
     private Duties all = new Duties();
 
-    public Gains(Membership membership) {
+    /** @param ttl the longest time for which a map keeps an entry in memory */
+    public Gains(Membership membership, Duration ttl) {
+        this.ttl = ttl;
         this.membership = membership;
         this.self = membership.self();
     }
@@ -28,14 +33,27 @@ public final class Gains {
     /** Tells a writer of the past and future gains of these partitions. */
     public synchronized void tell(ShardWriter writer, IntPredicate partitions) {
         IntPredicate told = writers.getOrDefault(writer, partition -> false);
-        all().passOn(writer.duties(), partitions.and(told.negate()), this::isWaitedOut);
+        all().passOn(writer.duties(), partitions.and(told.negate()));
         writers.put(writer, partitions);
     }
 
-    /** A second lease for a death of long ago would hold up the writes after a move. */
-    private boolean isWaitedOut(int partition) {
-        return writersOf(partition).findAny().isPresent()
-                && writersOf(partition).allMatch(writer -> writer.isDoneWith(partition));
+    /** Notes for how long the removed owner of a partition may still serve it. This must come before the gain. */
+    public void leasedFor(int partition, Duration lease) {
+        leases.begin(partition, lease);
+    }
+
+    /**
+     * Returns how long the writes of an inherited partition have to wait, when its owner has just been fenced. That owner can load nothing
+     * any more, so its memory is empty after one time to live, even if its lease lasts longer.
+     */
+    public Duration waitAfterFence(int partition) {
+        Duration lease = leases.left(partition);
+        return lease.compareTo(ttl) < 0 ? lease : ttl;
+    }
+
+    /** Tells whether a removed owner may still serve the partition. */
+    public synchronized boolean isLeased(int partition) {
+        return leases.runs(partition) && writersOf(partition).anyMatch(writer -> !writer.isDoneWith(partition));
     }
 
     public synchronized void forget(ShardWriter writer) {

@@ -10,17 +10,18 @@ import java.time.Duration;
 public final class MigrationRetries {
 
     private final Ownership ownership;
-    private final PartitionTimes expected;
+    private final Duration within;
+    private final PartitionTimes expected = new PartitionTimes();
 
     /** @param within how long after a partition has come */
     public MigrationRetries(Ownership ownership, Duration within) {
         this.ownership = ownership;
-        this.expected = new PartitionTimes(within);
+        this.within = within;
     }
 
     /** What was under way in this partition is run again from now on. */
     public void expect(int partition) {
-        expected.begin(partition, System.nanoTime());
+        expected.begin(partition, within);
     }
 
     /**
@@ -34,6 +35,6 @@ public final class MigrationRetries {
     }
 
     public boolean mayCome(int partition) {
-        return expected.runs(partition, System.nanoTime());
+        return expected.runs(partition);
     }
 }

@@ -4,39 +4,29 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A time of one length for each partition, which runs from when it was begun last. Thread-safe. */
+/** A time for each partition, which runs from when it was begun last. Thread-safe. */
 final class PartitionTimes {
 
-    private final long nanos;
     private final Map<Integer, Long> endNanos = new ConcurrentHashMap<>();
 
-    /** @param length of each; with zero none ever runs */
-    PartitionTimes(Duration length) {
-        this.nanos = length.toNanos();
+    void begin(int partition, Duration length) {
+        endNanos.put(partition, System.nanoTime() + length.toNanos());
     }
 
-    boolean everRun() {
-        return nanos > 0;
+    boolean runs(int partition) {
+        return !left(partition).isZero();
     }
 
-    void begin(int partition, long nowNanos) {
-        if (everRun()) {
-            endNanos.put(partition, nowNanos + nanos);
-        }
-    }
-
-    boolean runs(int partition, long nowNanos) {
-        if (endNanos.isEmpty()) {
-            return false;
-        }
-        Long end = endNanos.get(partition);
+    Duration left(int partition) {
+        Long end = endNanos.isEmpty() ? null : endNanos.get(partition);
         if (end == null) {
-            return false;
+            return Duration.ZERO;
         }
-        if (nowNanos - end < 0) {
-            return true;
+        long nanos = end - System.nanoTime();
+        if (nanos > 0) {
+            return Duration.ofNanos(nanos);
         }
         endNanos.remove(partition, end);
-        return false;
+        return Duration.ZERO;
     }
 }

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * This member as one shard knows it: a row that is its right to write.
@@ -53,33 +54,39 @@ public final class ShardWriter {
     private final Membership membership;
     private final Ownership ownership;
     private final Consumer<String> whenFenced;
-    /** With {@code strict-lease}: what a member that left out of order owned isn't written while it may still serve what it holds. */
-    private final PartitionTimes leases;
+    private final IntFunction<Duration> waitAfterFence;
+
+    /** A removed member's partitions are not written while it may still serve what it holds. */
+    private final PartitionTimes leases = new PartitionTimes();
 
     private final BatchNumbers batchNumbers = new BatchNumbers();
     private volatile WriterSession session;
 
     /**
-     * @param strictLease how long inherited partitions are not written; zero where {@code strict-lease} is off
+     * @param waitAfterFence as {@link Gains#waitAfterFence}
      * @param whenFenced told the shard, possibly more than once; must not block
      */
     public ShardWriter(
             ShardRoutes routes,
             Membership membership,
             Ownership ownership,
-            Duration strictLease,
+            IntFunction<Duration> waitAfterFence,
             Consumer<String> whenFenced) {
         this.shard = routes.shard();
         this.routes = routes;
         this.membership = membership;
         this.ownership = ownership;
         this.whenFenced = whenFenced;
-        this.leases = new PartitionTimes(strictLease);
+        this.waitAfterFence = waitAfterFence;
         this.session = newSession();
     }
 
     private WriterSession newSession() {
-        return new WriterSession(shard, membership, ownership, leases, whenFenced);
+        return new WriterSession(shard, membership, ownership, this::beginWait, whenFenced);
+    }
+
+    private void beginWait(int partition) {
+        leases.begin(partition, waitAfterFence.apply(partition));
     }
 
     private WriterSession session() {
@@ -121,15 +128,14 @@ public final class ShardWriter {
     /** As {@link Ownership#of}; under a lease, a partition isn't this member's yet. */
     public Ownership.State ownershipOf(int partition) {
         Ownership.State state = ownership.of(partition);
-        return state == Ownership.State.MINE && leases.runs(partition, System.nanoTime())
-                ? Ownership.State.MIGRATING
-                : state;
+        return state == Ownership.State.MINE && leases.runs(partition) ? Ownership.State.MIGRATING : state;
     }
 
     /** Whether a write of the partition has to wait now, or once what is owed for it is done: its lease begins then. */
     public boolean hasToWait(int partition) {
-        return (leases.everRun() && session().duties().owes(partition))
-                || ownershipOf(partition) != Ownership.State.MINE;
+        return ownershipOf(partition) != Ownership.State.MINE
+                || (!waitAfterFence.apply(partition).isZero()
+                        && session().duties().owes(partition));
     }
 
     /**
@@ -151,7 +157,7 @@ public final class ShardWriter {
 
     /** As {@link #mayWriteNow}, whoever owns the partition. */
     boolean isDoneWith(int partition) {
-        return !session().duties().owes(partition) && !leases.runs(partition, System.nanoTime());
+        return !session().duties().owes(partition) && !leases.runs(partition);
     }
 
     /** What stands in the row, when it differs from the stamp of a batch that was not applied because of it. */

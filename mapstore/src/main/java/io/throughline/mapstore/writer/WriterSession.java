@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ final class WriterSession {
     private final UUID self;
     private final Membership membership;
     private final Ownership ownership;
-    private final PartitionTimes leases;
+    private final IntConsumer whenOwnerFenced;
     private final OwnWriterRow ownRow;
     private final UnknownWriters unknownWriters;
     private final Duties duties = new Duties();
@@ -42,13 +43,13 @@ final class WriterSession {
             String shard,
             Membership membership,
             Ownership ownership,
-            PartitionTimes leases,
+            IntConsumer whenOwnerFenced,
             Consumer<String> whenFenced) {
         this.shard = shard;
         this.self = membership.self();
         this.membership = membership;
         this.ownership = ownership;
-        this.leases = leases;
+        this.whenOwnerFenced = whenOwnerFenced;
         this.ownRow = new OwnWriterRow(shard, self, membership, whenFenced);
         this.unknownWriters = new UnknownWriters(shard, membership);
     }
@@ -130,7 +131,7 @@ final class WriterSession {
         }
         fence(connection, owed.fence());
         raiseOthers(connection, owed);
-        owed.inherited().forEach(partition -> leases.begin(partition, System.nanoTime()));
+        owed.inherited().forEach(whenOwnerFenced::accept);
         duties.settled(owed);
         return stamp;
     }

@@ -73,7 +73,8 @@ class BatchWriterTest {
     private BatchWriter writer(ShardPool to) {
         return new BatchWriter(
                 to,
-                new ShardWriter(FixedRoutes.ofOneShard(), membership, ownership, Duration.ZERO, shard -> {}),
+                new ShardWriter(
+                        FixedRoutes.ofOneShard(), membership, ownership, partition -> Duration.ZERO, shard -> {}),
                 new MigrationRetries(ownership, LONG),
                 new ShardMetrics(meters, "shard-1"),
                 CommitGuard.STANDBYS,

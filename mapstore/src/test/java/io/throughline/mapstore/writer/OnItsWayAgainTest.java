@@ -83,7 +83,7 @@ class OnItsWayAgainTest {
             FixedRoutes.ofOneShard(),
             new Membership(hazelcast(), 1, () -> leaseLeft.getAsLong()),
             ownership,
-            Duration.ZERO,
+            partition -> Duration.ZERO,
             shard -> {});
     private GridDatabase database;
     private DataSource primary;

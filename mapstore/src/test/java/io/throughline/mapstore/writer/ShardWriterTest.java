@@ -46,7 +46,8 @@ class ShardWriterTest {
 
     ShardWriterTest() throws UnknownHostException {
         membership = membership();
-        writer = new ShardWriter(FixedRoutes.ofOneShard(), membership, ownership(), Duration.ZERO, shard -> {});
+        writer = new ShardWriter(
+                FixedRoutes.ofOneShard(), membership, ownership(), partition -> Duration.ZERO, shard -> {});
     }
 
     /** A lane can cut its own connection off, and not the one on which the keeper hangs. */
@@ -104,7 +105,7 @@ class ShardWriterTest {
     /** The earlier owner may have known of a move, and have a batch on its way to the other shard. */
     @Test
     void a_writer_that_can_get_more_partitions_owes_for_those_that_were_gained_before() throws SQLException {
-        Gains gains = new Gains(membership);
+        Gains gains = new Gains(membership, Duration.ofDays(1));
         gains.tell(writer, partition -> partition == 6);
         gains.gained(6, UUID.randomUUID(), Duties.Gain.HANDED_OVER);
         writer.authorize(connection(sql -> {}));
@@ -118,27 +119,41 @@ class ShardWriterTest {
     }
 
     @Test
-    void a_new_shard_begins_a_lease_only_where_another_shard_has_not_finished_one() throws SQLException {
-        Gains gains = new Gains(membership);
-        ShardWriter leasing = withLease();
-        gains.tell(writer, partition -> true);
-        gains.tell(leasing, partition -> partition == 7);
+    void an_inherited_partition_waits_for_what_is_left_of_the_lease_on_a_new_shard_too() throws SQLException {
+        Gains gains = new Gains(membership, Duration.ofDays(1));
+        ShardWriter first = writerOf(gains);
+        gains.leasedFor(6, Duration.ZERO);
         gains.gained(6, UUID.randomUUID(), Duties.Gain.INHERITED);
+        gains.leasedFor(7, Duration.ofDays(1));
         gains.gained(7, UUID.randomUUID(), Duties.Gain.INHERITED);
-        writer.authorize(connection(sql -> {}));
-        leasing.authorize(connection(sql -> {}));
-        gains.gained(8, UUID.randomUUID(), Duties.Gain.INHERITED);
+        gains.gained(8, UUID.randomUUID(), Duties.Gain.HANDED_OVER);
 
-        ShardWriter added = withLease();
-        gains.tell(added, partition -> true);
-        assertThat(added.mayWriteNow(6)).isFalse();
-        added.authorize(connection(sql -> {}));
-
-        assertThat(List.of(6, 7, 8)).filteredOn(added::mayWriteNow).containsExactly(6);
+        for (ShardWriter each : List.of(first, writerOf(gains))) {
+            each.authorize(connection(sql -> {}));
+            assertThat(List.of(6, 7, 8)).filteredOn(each::mayWriteNow).containsExactly(6, 8);
+        }
+        assertThat(List.of(6, 7, 8)).filteredOn(gains::isLeased).containsExactly(7);
     }
 
-    private ShardWriter withLease() {
-        return new ShardWriter(FixedRoutes.ofOneShard(), membership, ownership(), Duration.ofDays(1), shard -> {});
+    @Test
+    void a_time_to_live_that_is_shorter_than_the_lease_counts_from_the_fence() throws SQLException {
+        Gains gains = new Gains(membership, Duration.ZERO);
+        ShardWriter successor = writerOf(gains);
+        gains.leasedFor(7, Duration.ofDays(1));
+        gains.gained(7, UUID.randomUUID(), Duties.Gain.INHERITED);
+        assertThat(gains.isLeased(7)).isTrue();
+
+        successor.authorize(connection(sql -> {}));
+
+        assertThat(gains.isLeased(7)).isFalse();
+        assertThat(successor.mayWriteNow(7)).isTrue();
+    }
+
+    private ShardWriter writerOf(Gains gains) {
+        ShardWriter added =
+                new ShardWriter(FixedRoutes.ofOneShard(), membership, ownership(), gains::waitAfterFence, shard -> {});
+        gains.tell(added, partition -> true);
+        return added;
     }
 
     @Test

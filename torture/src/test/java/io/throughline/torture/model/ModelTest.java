@@ -59,8 +59,8 @@ class ModelTest {
      * before the member looks at whom it hears, it serves what it has.
      */
     @Test
-    void a_member_that_wakes_can_serve_an_old_value_for_a_moment_even_with_a_strict_lease() {
-        Scenario scenario = Bounds.STALLED_OWNER.scenario().with(Trait.WAKES_UNAWARE, Trait.STRICT_LEASE);
+    void a_member_that_wakes_can_serve_an_old_value_for_a_moment_although_its_successor_waits() {
+        Scenario scenario = Bounds.STALLED_OWNER.scenario().with(Trait.WAKES_UNAWARE, Trait.SUCCESSOR_WAITS);
         assertThat(search("wakes unaware", scenario, NONE).broken()).containsExactly(Property.READ_YOUR_WRITES);
     }
 

@@ -31,8 +31,8 @@ record Scenario(
         WAKES_UNAWARE,
         /** It answers evictions in that moment. */
         EVICTS_UNAWARE,
-        /** A new owner waits one time to live before its first write ({@code strict-lease}). */
-        STRICT_LEASE,
+        /** A removed member's successor waits one time to live before its first write. */
+        SUCCESSOR_WAITS,
         /** The owner hands the partition over to a third member, which may hand it on, or be killed. */
         THIRD_MEMBER,
         /** A resilient client may give up on what it has sent to the shard. */

@@ -92,7 +92,7 @@ final class StoreRules implements Rules {
     /** By its end, what the removed member held when it was fenced has expired. */
     private boolean leaseRuns(State state, int number) {
         boolean first = number == Member.B && state.member(number).mark() == 0;
-        return setting.has(Trait.STRICT_LEASE)
+        return setting.has(Trait.SUCCESSOR_WAITS)
                 && first
                 && state.removed(Member.A)
                 && state.member(Member.A).memory() != Member.NOTHING;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *       written to the shard is seen within one time to live, as before. And only members that hear a majority answer reads, so the sum
  *       by which a lost owner's memory has expired before it is replaced (docs/internals/write-path.md, "Memory has a lease") is the same.
  *   <li>Rows come as for any load, which also looks at the member's own row as a writer: one that is fenced gets none. So the read was
- *       before the fence, and what it prolonged ends within one time to live of it, which is what {@code strict-lease} waits for.
+ *       before the fence, and what it prolonged ends within one time to live of it, which is what a successor waits for at most.
  *   <li>Backups are told nothing of a row that is as it was: what they hold ends when it would have. Where it has changed they drop
  *       theirs, so that one that is promoted doesn't go back behind what was read.
  * </ul>

@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast.lease;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
  *
  * <p>An expulsion can get stuck, for example when one of its judges dies. The rest may then need each other's echoes, so a released member
  * that stays in the list is <i>pardoned</i>. If it has been expelled unnoticed, it is fenced by then, as after Hazelcast's own timeout.
+ *
+ * <p>Hazelcast also removes members that nobody has released. The ledger then counts down the time for which such a member
+ * {@linkplain #ticksOfLease may still serve}, and its successors wait for that.
  *
  * <p>Not thread-safe.
  */
@@ -76,6 +80,9 @@ final class Ledger {
         boolean condemned;
         int releasedTicks;
 
+        /** Until when each member's release of the peer counts. A beat no longer shows it once its sender has removed the peer. */
+        final Map<UUID, Long> releasedBy = new HashMap<>();
+
         Peer(Listed listed, UUID self) {
             this.listed = listed;
             this.last = new Beat(listed.id(), self, 0, 0, false, Set.of(), Set.of(), Standing.SERVING);
@@ -117,6 +124,7 @@ final class Ledger {
     private final UUID self;
     private final int majority;
     private final long length;
+    private final int ticksWithoutLease;
     private Map<UUID, Peer> peers = new LinkedHashMap<>();
     private int ownVote;
     private boolean allBeat = true;
@@ -129,14 +137,19 @@ final class Ledger {
 
     private long ticksSinceRelease = Integer.MAX_VALUE;
 
+    /** The ticks for which a member that has left the list may still serve. */
+    private int ticksOfDeparted;
+
     /**
      * @param majority at least two
      * @param length of this member's lease, in milliseconds, like its stamps. It must be shorter than the ticks of its patience.
+     * @param ticksWithoutLease for how long a removed member can go on serving if no lease binds it
      */
-    Ledger(UUID self, int majority, long length) {
+    Ledger(UUID self, int majority, long length, int ticksWithoutLease) {
         this.self = self;
         this.majority = majority;
         this.length = length;
+        this.ticksWithoutLease = ticksWithoutLease;
     }
 
     UUID self() {
@@ -152,6 +165,12 @@ final class Ledger {
             peer.heard();
             if (!beat.released().isEmpty()) {
                 ticksSinceRelease = 0;
+            }
+            for (UUID member : beat.released()) {
+                Peer released = peers.get(member);
+                if (released != null && peer.listed.votes()) {
+                    released.releasedBy.put(beat.from(), beat.echo() + RELEASE_ECHO_MILLIS);
+                }
             }
         }
     }
@@ -227,10 +246,40 @@ final class Ledger {
     }
 
     /**
+     * Returns the ticks for which a removed member may still serve. That is zero after an expulsion.
+     *
+     * @param removed tells who has been removed since the last tick
+     */
+    int ticksOfLease(long now, Predicate<UUID> removed) {
+        int ticks = ticksOfDeparted;
+        for (Peer peer : peers.values()) {
+            if (peer.listed.votes() && removed.test(peer.listed.id()) && !isReleased(peer, now)) {
+                // The patience is a tenth longer than the lease, which leaves the new list time to reach all that echo.
+                ticks = Math.max(ticks, allBeat && peer.last.expellable() ? peer.listed.patience() : ticksWithoutLease);
+            }
+        }
+        return ticks;
+    }
+
+    private boolean isReleased(Peer peer, long now) {
+        long others =
+                peer.releasedBy.values().stream().filter(until -> now < until).count();
+        return peer.last.expellable() && others + (peer.releasedTicks > 0 ? ownVote : 0) >= enoughToExpel(peer);
+    }
+
+    /** A cluster can be larger than the configured size, of which the majority is taken. */
+    private int enoughToExpel(Peer peer) {
+        return Math.max(majority, votes(any -> true) + peer.departedVoters - majority + 1);
+    }
+
+    /**
      * @param now is above zero, and later than at the previous tick
      * @param members includes this member, and begins with the oldest
      */
     Orders tick(long now, List<Listed> members) {
+        ticksOfDeparted = Math.max(0, ticksOfDeparted - 1);
+        ticksOfDeparted = ticksOfLease(
+                now, id -> members.stream().noneMatch(member -> member.id().equals(id)));
         follow(now, members);
         boolean hearsMajority = votes(Peer::isFresh) >= majority;
         for (Peer peer : peers.values()) {
@@ -293,11 +342,9 @@ final class Ledger {
                 releasedByOthers.addAll(peer.last.released());
             }
         }
-        int voters = votes(any -> true);
         List<UUID> expel = new ArrayList<>();
         peers.forEach((id, peer) -> {
-            // A cluster can be larger than the configured size, of which the majority is taken.
-            int enough = Math.max(majority, voters + peer.departedVoters - majority + 1);
+            int enough = enoughToExpel(peer);
             boolean guilty = releasedByOthers.contains(id);
             if (allBeat
                     && peer.last.expellable()

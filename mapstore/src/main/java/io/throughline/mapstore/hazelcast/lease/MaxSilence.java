@@ -58,6 +58,11 @@ public final class MaxSilence {
         return Duration.ofSeconds(timeoutSeconds(hazelcast) - 2 * interval);
     }
 
+    /** Returns Hazelcast's own timeout. A member that hears no majority refuses all calls sooner, even without a lease. */
+    static Duration timeout(Config hazelcast) {
+        return Duration.ofSeconds(timeoutSeconds(hazelcast));
+    }
+
     /** Tells whether the member can be expelled before Hazelcast's own timeout would remove it. */
     public static boolean isShortened(Config hazelcast) {
         return of(hazelcast).toSeconds() < timeoutSeconds(hazelcast);

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,6 +178,19 @@ public final class MemberLease {
                 .count();
     }
 
+    /**
+     * Returns for how long a member that Hazelcast has removed may go on serving its clients.
+     *
+     * @param removed tells who has been removed although this member's list may still show it
+     */
+    public synchronized Duration leaseOfRemoved(Predicate<UUID> removed) {
+        if (ledger == null) {
+            return MaxSilence.timeout(node.getConfig());
+        }
+        Predicate<UUID> unlisted = id -> node.getClusterService().getMember(id) == null;
+        return TICK.multipliedBy(ledger.ticksOfLease(clock.millis(), removed.or(unlisted)));
+    }
+
     /** Tells whether a promotion at this moment may be in the place of an expelled member. */
     public boolean hasExpelledLately() {
         return hasExpelledWithin(AFTER_EXPULSION);
@@ -236,7 +250,13 @@ public final class MemberLease {
         Orders orders;
         synchronized (this) {
             // A merge gives the member a new UUID.
-            Ledger current = ledger != null && ledger.self().equals(self) ? ledger : new Ledger(self, majority, length);
+            Ledger current = ledger != null && ledger.self().equals(self)
+                    ? ledger
+                    : new Ledger(
+                            self,
+                            majority,
+                            length,
+                            ticksOf(MaxSilence.timeout(node.getConfig()).toMillis()));
             ledger = current;
             sending.forEach(current::receiveBytes);
             current.announce(standing());

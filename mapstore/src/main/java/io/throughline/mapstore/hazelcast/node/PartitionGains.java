@@ -7,11 +7,14 @@ import com.hazelcast.internal.partition.PartitionMigrationEvent;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.partition.PartitionReplicationEvent;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.writer.Duties.Gain;
 import io.throughline.mapstore.writer.Gains;
 import io.throughline.mapstore.writer.MigrationRetries;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -30,6 +33,7 @@ public final class PartitionGains implements MigrationAwareService {
 
     private final InternalPartitionServiceImpl partitions;
     private final Supplier<UUID> self;
+    private final MemberLease lease;
     private final Gains gains;
     private final MigrationRetries migrationRetries;
     private final IntConsumer beforeGain;
@@ -48,6 +52,7 @@ public final class PartitionGains implements MigrationAwareService {
             IntConsumer afterPromotion) {
         this.partitions = member.engine().getNode().partitionService;
         this.self = () -> member.engine().getLocalMember().getUuid();
+        this.lease = MemberLease.of(member.engine());
         this.gains = gains;
         this.migrationRetries = migrationRetries;
         this.beforeGain = beforeGain;
@@ -100,6 +105,8 @@ public final class PartitionGains implements MigrationAwareService {
         @Nullable
         PartitionReplica owner = partitions.getPartition(partition, false).getOwnerReplicaOrNull();
         if (owner == null) {
+            Set<UUID> holders = new MemberPartitions(partitions).holders();
+            gains.leasedFor(partition, lease.leaseOfRemoved(member -> !holders.contains(member)));
             gains.orphaned(partition);
             return;
         }
@@ -109,7 +116,16 @@ public final class PartitionGains implements MigrationAwareService {
         // Only an ordered migration is registered as active at its destination; a promotion has no source.
         @Nullable MigrationInfo ordered = partitions.getMigrationManager().getActiveMigration(partition);
         Gain gain = ordered != null && owner.equals(ordered.getSource()) ? Gain.HANDED_OVER : Gain.INHERITED;
+        if (gain == Gain.INHERITED) {
+            gains.leasedFor(partition, lease.leaseOfRemoved(owner.uuid()::equals));
+        }
         gains.gained(partition, owner.uuid(), gain);
+    }
+
+    /** Tells whether a partition's writes still wait for the lease of a removed owner. */
+    public static boolean isLeased(NodeEngine engine, int partition) {
+        PartitionGains service = engine.getServiceOrNull(SERVICE_NAME);
+        return service != null && service.gains.isLeased(partition);
     }
 
     /** There is nothing to copy: the rows are on the shard. */

@@ -50,6 +50,41 @@ class LedgerTest {
         assertExpelsSoon(cluster, frozen, 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void no_successor_waits_for_an_expelled_member(int size) {
+        SimulatedCluster cluster = cluster(size, size / 2 + 1);
+        cluster.pause(1, LONG);
+        assertExpelsSoon(cluster, 1);
+
+        assertThat(cluster.listed()).allMatch(successor -> cluster.waitOf(successor, 1) == 0);
+    }
+
+    @Test
+    void the_successors_of_a_member_that_nobody_has_released_wait_until_its_lease_is_over() {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.remove(1);
+        assertThat(cluster.holdsLease(1)).isTrue();
+
+        while (cluster.holdsLease(1)) {
+            assertThat(cluster.listed()).allMatch(successor -> cluster.waitOf(successor, 1) > 0);
+            cluster.run(10);
+        }
+
+        cluster.run(7 * TICK);
+        assertThat(cluster.listed()).allMatch(successor -> cluster.waitOf(successor, 1) == 0);
+    }
+
+    @Test
+    void beside_a_member_that_does_not_beat_no_lease_shortens_the_wait() {
+        SimulatedCluster cluster = cluster(3, 2);
+        int stock = cluster.join(true, 0);
+        cluster.run(1_000);
+
+        assertThat(List.of(cluster.waitOf(0, 1), cluster.waitOf(0, stock)))
+                .containsOnly(SimulatedCluster.TICKS_WITHOUT_LEASE * TICK);
+    }
+
     @Test
     void a_member_whose_bytes_arrive_is_expelled_only_when_they_end() {
         SimulatedCluster cluster = cluster(3, 2);
@@ -269,7 +304,7 @@ class LedgerTest {
         List<Listed> list = Stream.of(self, other, silent)
                 .map(id -> new Listed(id, true, PATIENCE))
                 .toList();
-        Ledger ledger = new Ledger(self, 2, 1_800);
+        Ledger ledger = new Ledger(self, 2, 1_800, SimulatedCluster.TICKS_WITHOUT_LEASE);
         ledger.tick(1, list);
         ledger.receive(new Beat(silent, self, 1, 1, expellable, Set.of(), Set.of(), Standing.SERVING));
         for (int now = TICK; now <= SOON; now += TICK) {

@@ -19,6 +19,7 @@ import java.util.UUID;
 final class SimulatedCluster {
 
     static final int TICK = 100;
+    static final int TICKS_WITHOUT_LEASE = 110;
 
     private record Message(Beat beat, long arrival, int listVersion) {}
 
@@ -36,7 +37,7 @@ final class SimulatedCluster {
 
         Member(Listed listed) {
             this.listed = listed;
-            this.ledger = new Ledger(listed.id(), majority, listed.patience() * 9L * TICK / 10);
+            this.ledger = new Ledger(listed.id(), majority, listed.patience() * 9L * TICK / 10, TICKS_WITHOUT_LEASE);
         }
 
         long clock() {
@@ -125,7 +126,13 @@ final class SimulatedCluster {
         return list().stream().filter(Listed::votes).count();
     }
 
-    private boolean holdsLease(int member) {
+    /** Returns how long a member would wait if it were promoted now in another's place. */
+    int waitOf(int successor, int removed) {
+        Member member = members.get(successor);
+        return TICK * member.ledger.ticksOfLease(member.clock(), id -> number(id) == removed);
+    }
+
+    boolean holdsLease(int member) {
         return members.get(member).clock() < members.get(member).heldUntil;
     }
 

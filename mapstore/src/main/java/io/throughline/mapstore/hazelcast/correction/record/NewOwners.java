@@ -8,6 +8,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceSegment;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import io.throughline.mapstore.hazelcast.node.PartitionGains;
 import io.throughline.mapstore.hazelcast.shared.PartitionOwners;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,10 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Delays migrations for the sake of new owners, in two cases. Thread-safe.
+ * Delays migrations for the sake of new owners, in three cases. Thread-safe.
  *
  * <p>After an expulsion, the promoted members first answer the calls that have piled up. A migration would turn those calls away once more,
  * and each would pause for half a second ({@code hazelcast.invocation.retry.pause.millis}).
+ *
+ * <p>A partition stays with a removed member's successor while that waits out the lease, because the next owner would write at once.
  *
  * <p>Clients get time to add their listeners to a new member before that member owns a partition.
  * A client that connects to all members adds each listener to each member by itself, and an owner publishes events only to the
@@ -59,6 +62,10 @@ final class NewOwners {
                     "This migration is put off until the backups of a lost member have been promoted.");
         }
         if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP)) {
+            return true;
+        }
+        if (migration.getDestinationNewReplicaIndex() == 0
+                && PartitionGains.isLeased(engine, migration.getPartitionId())) {
             return true;
         }
         PartitionReplica destination = migration.getDestination();
