@@ -129,12 +129,13 @@
   </build>
 
   <profiles>
-    <!-- local-postgres's fixture of hand-made servers, which is not built where tests are left out (./grid). -->
+    <!-- The fixtures of other modules, which are not built where tests are left out (./grid). -->
     <profile>
       <id>fixture</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
     <!-- RollingUpgradeTest takes as long as the rest of this tier. In this order it starts first, and the rest runs beside it. -->

@@ -21,6 +21,7 @@ import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.KeyType;
@@ -190,7 +191,7 @@ class AnyFormatTest {
         IMap<Object, Object> map = client.getMap("objects");
         map.set("ada", new Customer("Ada", new Address("London")));
         map.set("long", "ä".repeat(5_000));
-        map.set(new Untouchable(), new Untouchable(), 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(map, new Untouchable(), new Untouchable());
         String key = printed(new Untouchable());
         String kind = "a Java-serialized " + Untouchable.class.getName();
 

@@ -25,6 +25,7 @@ import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.Sending;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.localpostgres.handmade.UnusualSettings;
+import io.throughline.mapstore.fixture.CachedCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +113,7 @@ class AuditTest {
     }
 
     private long expiration(String key) {
-        return Objects.requireNonNull(map.getEntryView(key), "in memory").getExpirationTime();
+        return Objects.requireNonNull(CachedCopies.view(map, key), "in memory").getExpirationTime();
     }
 
     private static JsonNode only(JsonNode report, String key) {
@@ -127,7 +128,7 @@ class AuditTest {
     void an_audit_loads_nothing_and_lets_entries_live_as_long_as_they_would() {
         map.put("audit-cold", "in the shard only");
         map.evict("audit-cold");
-        map.put("audit-warm", "in memory", 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(map, "audit-warm", "in memory");
         map.put("audit-removed", "x");
         map.remove("audit-removed");
         long expires = expiration("audit-warm");
@@ -138,7 +139,7 @@ class AuditTest {
         assertThat(report.path("partitions").asInt()).isEqualTo(271);
         assertThat(report.path("entries").asInt()).isPositive();
         assertThat(report.path("rows").asInt()).isPositive();
-        assertThat(map.getEntryView("audit-cold")).isNull();
+        assertThat(CachedCopies.view(map, "audit-cold")).isNull();
         assertThat(expiration("audit-warm")).isEqualTo(expires);
         map.evict("audit-warm");
     }
@@ -148,11 +149,7 @@ class AuditTest {
         List<String> keys =
                 IntStream.range(0, 300).mapToObj(n -> "audit-few-" + n).toList();
         IMap<String, byte[]> blobs = client.getMap("blobs");
-        keys.stream()
-                .map(key ->
-                        blobs.setAsync(key, new byte[] {1}, 1, TimeUnit.HOURS).toCompletableFuture())
-                .toList()
-                .forEach(CompletableFuture::join);
+        keys.forEach(key -> CachedCopies.setLasting(blobs, key, new byte[] {1}));
         HazelcastInstance memory = running.connectToMemory();
         LongGauge calls = ((HazelcastClientProxy) memory)
                 .client
@@ -199,8 +196,8 @@ class AuditTest {
     @Test
     void documents_and_bytes_are_compared_as_the_members_hold_them() {
         // Commands take seconds on a busy machine, and entries live for five.
-        client.getMap("documents").set("audit-ü", new HazelcastJsonValue("{ \"grüß\": 1.00 }"), 60, TimeUnit.SECONDS);
-        client.getMap("blobs").set("audit-b", new byte[] {0, -1, 10}, 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(client.getMap("documents"), "audit-ü", new HazelcastJsonValue("{ \"grüß\": 1.00 }"));
+        CachedCopies.setLasting(client.getMap("blobs"), "audit-b", new byte[] {0, -1, 10});
         for (String other : List.of("documents", "blobs")) {
             JsonNode report = remote.grid("audit", "--map", other, "--values", "--json")
                     .expect(ExitCode.DONE)
@@ -212,7 +209,7 @@ class AuditTest {
 
     @Test
     void what_was_changed_behind_the_grids_back_is_named_and_what_is_in_memory_of_it_is_repaired() throws SQLException {
-        map.put("audit-changed", "as it was put", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(map, "audit-changed", "as it was put");
         map.put("audit-astray", "a");
         JsonNode changed = where("audit-changed");
         JsonNode astray = where("audit-astray");
@@ -264,7 +261,7 @@ class AuditTest {
 
     @Test
     void what_has_no_row_stays_in_memory_which_may_hold_the_only_copy() throws SQLException {
-        map.put("audit-only", "nowhere else", 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(map, "audit-only", "nowhere else");
         sql(host(where("audit-only"), "primary"), "DELETE FROM kv.entries WHERE key = 'audit-only'");
         try {
             JsonNode found = only(

@@ -17,7 +17,6 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.cp.lock.FencedLock;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.listener.EntryEvictedListener;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -36,6 +35,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.LocksMap;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.statement.Receipts;
 import io.throughline.member.MemberCommand;
 import io.throughline.tls.GridTls;
@@ -58,7 +58,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -562,24 +561,19 @@ class EarlierReleasesDataTest {
     }
 
     /** A time to live would end with the event "expired". Only the change feed evicts. */
-    private void assertChangesBySqlAreSeen() {
-        Set<String> evicted = ConcurrentHashMap.newKeySet();
-        for (String map : List.of("prices", "customers")) {
-            member.getMap(map)
-                    .addEntryListener((EntryEvictedListener<Object, Object>) event -> evicted.add(map), false);
-        }
+    private void assertChangesBySqlAreSeen() throws SQLException {
         List<GridState.Shard> shards = beside.existingState().shards();
-        await().untilAsserted(() -> {
-            get("prices", 1);
-            get("customers", 1L);
+        CachedCopies.awaitDroppedAfter(member.getMap("prices"), Set.of(1), () -> {
             for (GridState.Shard shard : shards) {
                 sql(shard, DATABASE, "UPDATE prices.entries SET value = 'changed today'");
             }
-            sql(shards.get(0), DATABASE, "UPDATE customers SET full_name = 'Lovelace'");
-            assertThat(evicted).containsOnly("prices", "customers");
-            assertThat(get("prices", 1)).isEqualTo("changed today");
-            assertThat(get("customers", 1L)).asString().contains("Lovelace");
         });
+        CachedCopies.awaitDroppedAfter(
+                member.getMap("customers"),
+                Set.of(1L),
+                () -> sql(shards.get(0), DATABASE, "UPDATE customers SET full_name = 'Lovelace'"));
+        assertThat(get("prices", 1)).isEqualTo("changed today");
+        assertThat(get("customers", 1L)).asString().contains("Lovelace");
     }
 
     private Object get(String map, Object key) {

@@ -5,6 +5,7 @@ import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -69,7 +69,7 @@ class GetAllDirectTest {
     void a_later_get_does_not_go_back_to_the_older_value_in_memory() throws SQLException {
         String key = grid.freshKeysOn("shard-1", 1).get(0);
         IMap<String, String> other = grid.client().getMap("kv");
-        other.set(key, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(other, key, "old");
         try (Connection psql = psql();
                 Statement statement = psql.createStatement()) {
             statement.execute("UPDATE kv.entries SET value = 'new' WHERE key = '" + key + "'");

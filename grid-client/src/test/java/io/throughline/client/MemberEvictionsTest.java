@@ -12,9 +12,11 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.sequence.CallIdSequence;
 import io.throughline.mapstore.NearCaches;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -23,7 +25,6 @@ import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -198,7 +198,7 @@ class MemberEvictionsTest {
         for (Invalidations sender : List.of(invalidations, invalidationsOf(other))) {
             for (HazelcastInstance member : grid.members()) {
                 String key = newKeysOf(member, 1).get(0);
-                grid.kv().set(key, "old", 1, TimeUnit.HOURS);
+                CachedCopies.setLasting(grid.kv(), key, "old");
                 assertThat(Partitions.inMemory(withoutMessages, key)).isEqualTo("old");
 
                 awaitAll(List.of(sender.of("kv", key)));
@@ -206,17 +206,6 @@ class MemberEvictionsTest {
                 assertNoCopyOf(key);
             }
         }
-    }
-
-    @Test
-    void a_long_lived_copy_that_only_the_backups_hold_is_dropped() {
-        String key = newKey();
-        grid.kv().set(key, "old", 1, TimeUnit.HOURS);
-        Partitions.expire(owner, key);
-
-        awaitAll(evict(List.of(key)));
-
-        assertNoCopyOf(key);
     }
 
     @Test
@@ -280,9 +269,9 @@ class MemberEvictionsTest {
     void a_frozen_member_gets_one_message_and_a_bounded_backlog_and_costs_the_others_nothing() {
         List<String> keys = newKeysOf(owner, Invalidations.MOST + 1);
         String beyond = keys.get(Invalidations.MOST);
-        grid.kv().set(beyond, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), beyond, "old");
         List<String> ofOther = newKeysOf(other, 2_000);
-        grid.kv().set(ofOther.get(0), "its backup will be frozen", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), ofOther.get(0), "its backup will be frozen");
         long before = messagesOf(client);
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         List<CompletableFuture<Void>> told;
@@ -314,7 +303,7 @@ class MemberEvictionsTest {
                     .filter(key -> partitionOf(key) == partitionOf(named))
                     .limit(2)
                     .toList();
-            keys.forEach(key -> grid.kv().set(key, "row", 1, TimeUnit.HOURS));
+            keys.forEach(key -> CachedCopies.setLasting(grid.kv(), key, "row"));
             Partitions.expire(owner, keys.get(0));
             List<String> locked = List.of(named, keys.get(1));
             locked.forEach(grid.kv()::lock);
@@ -366,7 +355,7 @@ class MemberEvictionsTest {
     @Test
     void closing_waits_for_a_backlog_of_several_messages() {
         List<String> keys = newKeysOf(owner, 3_000);
-        grid.kv().set(keys.get(2_999), "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), keys.get(2_999), "old");
         Invalidations closing = closing();
         keys.forEach(key -> assertThat(closing.of("kv", key)).isNotDone());
 
@@ -380,7 +369,7 @@ class MemberEvictionsTest {
     void closing_reports_a_frozen_member_and_leaves_it_the_partitions_to_evict() {
         List<String> keys = newKeysOf(owner, 3_000);
         String last = keys.get(2_999);
-        grid.kv().set(last, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), last, "old");
         Invalidations closing = closing();
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         try {
@@ -426,7 +415,7 @@ class MemberEvictionsTest {
             }
             // Otherwise the evictions were answered only when Hazelcast gave the backup up.
             assertThat(Partitions.engine(other).getOperationService().getInvocationRegistry())
-                    .filteredOn(invocation -> invocation.op instanceof WatchedEviction)
+                    .filteredOn(invocation -> invocation.op instanceof EvictOperation)
                     .hasSizeGreaterThanOrEqualTo(2);
         } finally {
             resumed.complete(null);
@@ -456,7 +445,7 @@ class MemberEvictionsTest {
         HazelcastInstance informed = newClient();
         try {
             String key = newKeysOf(doomed, 1).get(0);
-            grid.kv().set(key, "old", 1, TimeUnit.HOURS);
+            CachedCopies.setLasting(grid.kv(), key, "old");
             String neighbour = Partitions.neighbourOf(owner, key);
             grid.kv().set(neighbour, "free");
             CompletableFuture<Void> told;

@@ -3,6 +3,7 @@ package io.throughline.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.SideBySide;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -98,11 +98,8 @@ class MemberReadsBenchmark {
 
     private static void keepInMemory(Side side) {
         IntStream.range(0, IN_MEMORY)
-                .mapToObj(number -> side.map("kv")
-                        .setAsync("key-" + number, VALUE, 1, TimeUnit.HOURS)
-                        .toCompletableFuture())
-                .toList()
-                .forEach(CompletableFuture::join);
+                .parallel()
+                .forEach(number -> CachedCopies.setLasting(side.map("kv"), "key-" + number, VALUE));
     }
 
     private static void insertRows(GridDatabase database) {

@@ -16,6 +16,7 @@ import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.NearCaches;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -42,7 +43,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
@@ -201,7 +201,7 @@ class MemberReadsTest {
     @Test
     void concurrent_gets_share_messages() {
         List<String> keys = newKeys(20);
-        keys.forEach(key -> grid.kv().set(key, "v", 1, TimeUnit.HOURS));
+        keys.forEach(key -> CachedCopies.setLasting(grid.kv(), key, "v"));
         List<String> many =
                 Collections.nCopies(100, keys).stream().flatMap(List::stream).toList();
 
@@ -215,7 +215,7 @@ class MemberReadsTest {
     void gets_that_wait_for_their_clients_earlier_put_hold_up_no_other_get() throws Exception {
         String key = Partitions.newKey(client);
         String other = Partitions.neighbourOf(client, key);
-        List.of(key, other).forEach(each -> grid.kv().set(each, "old", 1, TimeUnit.HOURS));
+        List.of(key, other).forEach(each -> CachedCopies.setLasting(grid.kv(), each, "old"));
         ResilientMap<String> unpaused = resilient.map("kv");
         try (HeldRow held = HeldRow.of(database, SHARD, key)) {
             var unused = client.getMap("kv").setAsync(key, "new");
@@ -232,7 +232,7 @@ class MemberReadsTest {
     void a_message_for_memory_only_is_answered_without_the_keys_that_would_need_a_load() {
         String key = Partitions.newKey(client);
         String absent = Partitions.neighbourOf(client, key);
-        grid.kv().set(key, "v", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), key, "v");
         MemberReader reader = Objects.requireNonNull(MemberReader.of(client, "kv", null));
         UUID owner = ownerOf(key).getLocalEndpoint().getUuid();
 
@@ -265,12 +265,12 @@ class MemberReadsTest {
     void a_loaded_entry_ends_with_its_row(String map) {
         String key = Partitions.newKey(client);
         resilient.map(map).put(key, "v", Duration.ofHours(1));
-        long end = client.getMap(map).getEntryView(key).getExpirationTime();
+        long end = CachedCopies.view(client.getMap(map), key).getExpirationTime();
         dropCopies(map);
 
         await().untilAsserted(() -> {
             assertThat(resilient.map(map).getAll(withCompany(key))).containsEntry(key, cached("v"));
-            assertThat(client.getMap(map).getEntryView(key))
+            assertThat(CachedCopies.view(client.getMap(map), key))
                     .isNotNull()
                     .matches(view -> Math.abs(view.getExpirationTime() - end) < 60_000);
         });
@@ -310,7 +310,7 @@ class MemberReadsTest {
     @Test
     void a_read_waits_for_the_put_that_its_client_has_sent_before() throws Exception {
         String key = Partitions.newKey(client);
-        grid.kv().set(key, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), key, "old");
         List<String> keys = withCompany(key);
         try (HeldRow held = HeldRow.of(database, SHARD, key)) {
             var unused = client.getMap("kv").setAsync(key, "new");
@@ -332,7 +332,7 @@ class MemberReadsTest {
         String key = Partitions.newKey(client);
         HazelcastInstance owner = ownerOf(key);
         IMap<String, String> other = owner.getMap("near");
-        other.set(key, "v", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(other, key, "v");
         CompletableFuture<Void> loaded = new CompletableFuture<>();
         List<CompletionStage<?>> deletes = new ArrayList<>();
         var queries = grid.meters().summary("throughline.load.keys", "shard", SHARD);
@@ -378,12 +378,12 @@ class MemberReadsTest {
             lock.execute("ROLLBACK");
 
             assertThat(read.get()).containsEntry(key, "v");
-            EntryView<String, String> entry = stock.getEntryView(key);
+            EntryView<String, String> entry = CachedCopies.view(stock, key);
             assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
                     .isLessThanOrEqualTo(loading);
         }
         await("a prompt load stays in memory")
-                .until(() -> stock.getAll(Set.of(key)).containsKey(key) && stock.getEntryView(key) != null);
+                .until(() -> stock.getAll(Set.of(key)).containsKey(key) && CachedCopies.inMemory(stock, key));
     }
 
     @Test
@@ -424,7 +424,7 @@ class MemberReadsTest {
         });
 
         assertThat(read.join()).containsEntry(key, cached("old"));
-        EntryView<String, String> entry = grid.kv().getEntryView(key);
+        EntryView<String, String> entry = CachedCopies.view(grid.kv(), key);
         assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
                 .isLessThanOrEqualTo(loading.get());
     }
@@ -432,7 +432,7 @@ class MemberReadsTest {
     /** Begins a read of a key that is not in memory, whose query waits until the action has ended. */
     private CompletableFuture<Map<String, Reading<String>>> loadAfter(String key, Runnable action) throws Exception {
         String inMemory = Partitions.neighbourOf(client, key);
-        grid.kv().set(inMemory, "v", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.kv(), inMemory, "v");
         grid.kv().set(key, "old");
         grid.kv().evict(key);
         try (Connection holder = database.connect(SHARD);

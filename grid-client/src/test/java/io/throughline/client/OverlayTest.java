@@ -4,6 +4,7 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.member.SharedGrid;
 import java.sql.Connection;
@@ -22,7 +23,7 @@ class OverlayTest {
     void a_writer_sees_its_put_in_the_cache_while_another_client_keeps_the_key_locked(SharedGrid grid) {
         IMap<String, String> holder = grid.client().getMap("kv");
         String key = grid.freshKey();
-        holder.set(key, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(holder, key, "old");
         holder.lock(key);
         try (TestClient client =
                 TestClient.of(grid, "fallback: {overlay: 1s}\n").warmUp(grid)) {
@@ -52,7 +53,7 @@ class OverlayTest {
             ResilientMap<String> kv = client.kv();
             IMap<String, String> owner = client.hazelcast().getMap("kv");
             String neighbour = Partitions.neighbourOf(client.hazelcast(), key);
-            owner.set(key, "old", 1, TimeUnit.HOURS);
+            CachedCopies.setLasting(owner, key, "old");
             psql.setAutoCommit(false);
             statement.execute("SELECT FROM throughline.writer FOR UPDATE");
             var unused = owner.setAsync(neighbour, "held");

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.map.IMap;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.member.console.MoveFigures;
 import io.throughline.member.console.SecurityFigures;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -151,7 +151,7 @@ class ConsoleTest {
                         "uuids",
                         UUID.fromString("0f8fad5b-d9cb-469f-a165-708677289500"))
                 .get(map);
-        grid.client().getMap(map).set(key, "typed", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(grid.client().getMap(map), key, "typed");
         String page = "/console/where.json?map=" + map + "&key=";
 
         await().untilAsserted(() -> {

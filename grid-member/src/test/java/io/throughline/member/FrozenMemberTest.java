@@ -19,6 +19,7 @@ import com.hazelcast.query.Predicates;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.hazelcast.lease.MaxSilence;
 import io.throughline.member.process.ExitCode;
 import io.throughline.tls.GridTls;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,7 +145,7 @@ class FrozenMemberTest {
                     .update("UPDATE cached.entries SET value = 'stored' WHERE key = ?", key);
         }
         await().ignoreExceptions().until(() -> !owns(oldest, key));
-        String replaced = kv.put(key, "new", 1, TimeUnit.HOURS);
+        String replaced = kv.put(key, "new");
         List<CompletableFuture<Object>> late = reads.stream()
                 .map(read -> CompletableFuture.supplyAsync(read, Daemons.threadPerTask("late-read"))
                         .exceptionally(failure -> "failed"))
@@ -232,7 +232,7 @@ class FrozenMemberTest {
     private String writtenKeyOf(MemberProcess owner) {
         members.stream().filter(MemberProcess::isAlive).forEach(member -> member.awaitReady(PATIENCE));
         String key = await().ignoreExceptions().until(() -> UUID.randomUUID().toString(), any -> owns(owner, any));
-        kv.set(key, "old", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, key, "old");
         return key;
     }
 

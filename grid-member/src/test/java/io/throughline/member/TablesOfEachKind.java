@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.listener.EntryEvictedListener;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Secrets;
+import io.throughline.mapstore.fixture.CachedCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +20,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -97,18 +96,22 @@ final class TablesOfEachKind {
     void assertChangesBySqlAreSeen(HazelcastInstance client) throws SQLException {
         IMap<Long, Object> map = client.getMap("customers");
         Map<Long, Object> changed = customers("by SQL");
-        Set<Long> evicted = ConcurrentHashMap.newKeySet();
-        UUID listener =
-                map.addEntryListener((EntryEvictedListener<Long, Object>) event -> evicted.add(event.getKey()), false);
+        Set<Long> dropped = new HashSet<>();
         await().untilAsserted(() -> {
             assertThat(map.getAll(changed.keySet())).hasSize(KEYS);
+            long loaded = System.nanoTime();
             // The values stay the same, because members also evict a kept entry that differs from its row.
             sql("UPDATE customers SET name = name");
-            assertThat(evicted).isEqualTo(changed.keySet());
+            // A copy that is gone within its time to live has not expired.
+            while (dropped.size() < KEYS && System.nanoTime() - loaded < TimeUnit.SECONDS.toNanos(4)) {
+                changed.keySet().stream()
+                        .filter(key -> !CachedCopies.inMemory(map, key))
+                        .forEach(dropped::add);
+            }
+            assertThat(dropped).isEqualTo(changed.keySet());
         });
         sql("UPDATE customers SET name = 'by SQL'");
         await().until(() -> map.getAll(changed.keySet()), changed::equals);
-        map.removeEntryListener(listener);
         written.put("customers", changed);
     }
 

@@ -13,6 +13,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.nearcache.NearCacheStats;
 import com.hazelcast.query.Predicates;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -180,7 +180,7 @@ class NearCachesTest {
         IMap<String, String> heard = client.getMap("cleared");
         IMap<String, String> cleared = member.getMap("cleared");
         for (int key = 0; key < 20; key++) {
-            cleared.set("" + key, "value", 1, TimeUnit.HOURS);
+            CachedCopies.setLasting(cleared, "" + key, "value");
         }
 
         cleared.clear();

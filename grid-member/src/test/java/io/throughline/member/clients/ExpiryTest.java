@@ -1,10 +1,14 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.EntryView;
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,7 +55,7 @@ class ExpiryTest {
         kv.set(key, "put");
         long written = System.nanoTime();
         String held = grid.freshKey();
-        kv.set(held, "put", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, held, "put");
         assertThat(kv.get(held)).isEqualTo("put");
         kv.evict(held);
         rows.overwrite("kv", key, "changed by SQL");
@@ -66,7 +70,7 @@ class ExpiryTest {
     private boolean readTwice() {
         long asked = System.nanoTime();
         assertThat(List.of(kv.get(key), kv.get(key))).containsOnly("changed by SQL");
-        EntryView<String, String> refilled = kv.getEntryView(key);
+        EntryView<String, String> refilled = CachedCopies.view(kv, key);
         boolean late = Memory.mayHaveExpired(asked);
         if (refilled != null || !late) {
             assertThat(refilled)
@@ -77,18 +81,20 @@ class ExpiryTest {
     }
 
     @Test
-    void an_entrys_own_ttl_ends_its_time_in_memory_and_not_its_row() {
-        kv.set(key, "short", 1, TimeUnit.SECONDS);
+    void an_entrys_own_time_to_live_ends_the_entry_or_is_refused() {
+        IMap<String, String> codes = grid.client().getMap("codes");
+        codes.set(key, "short", 1, TimeUnit.SECONDS);
 
-        Memory.awaitGone(kv, key);
-        rows.assertRow("kv", key, "short");
-        assertThat(kv.get(key)).isEqualTo("short");
+        await().until(() -> codes.get(key) == null);
+
+        assertThatThrownBy(() -> kv.set(key, "short", 1, TimeUnit.SECONDS)).hasMessageContaining("EXPIRY_UNSUPPORTED");
     }
 
     @Test
     void put_transient_is_forgotten_with_its_ttl() {
         kv.set(key, "kept");
         kv.putTransient(key, "forgotten", 1, TimeUnit.HOURS);
+        CachedCopies.endIn(kv, key, Duration.ofHours(1));
 
         assertThat(kv.get(key)).isEqualTo("forgotten");
         rows.assertRow("kv", key, "kept");
@@ -99,9 +105,10 @@ class ExpiryTest {
 
     @Test
     void a_locked_entry_leaves_memory_on_time() {
-        kv.lock(key); // first, as a TTL of one second ends with the current one, which may be at once
+        kv.lock(key);
         try {
-            kv.set(key, "locked", 1, TimeUnit.SECONDS);
+            kv.set(key, "locked");
+            CachedCopies.endIn(kv, key, Duration.ofSeconds(1));
             Memory.awaitGone(kv, key);
         } finally {
             kv.unlock(key);

@@ -10,6 +10,7 @@ import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.LargeRows;
 import io.throughline.member.SharedGrid;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAResource;
@@ -106,7 +106,7 @@ class LargeValuesTest {
         // Locked entries are not evicted early, and these do not expire, however slow the machine is.
         keys.forEach(kv::lock);
         try {
-            keys.forEach(key -> kv.set(key, "x".repeat(MIB), 1, TimeUnit.HOURS));
+            keys.forEach(key -> CachedCopies.setLasting(kv, key, "x".repeat(MIB)));
 
             assertOverloaded(kv::values, "narrower predicate");
             assertThat(kv.keySet()).containsAll(keys);

@@ -95,7 +95,7 @@ class ManyTest {
     @ValueSource(booleans = {false, true})
     void sixty_four_callers_share_commits_with_a_mean_batch_above_four_and_threads(boolean inSteps) {
         Consumer<String> set =
-                inSteps ? fresh -> kv.set(fresh, "v", 5, SECONDS, 5, SECONDS) : fresh -> kv.set(fresh, "v");
+                inSteps ? fresh -> kv.set(fresh, "v", 0, SECONDS, 0, SECONDS) : fresh -> kv.set(fresh, "v");
         double stackedBefore = grid.everywhere("throughline_stores_stacked_sum");
         double rowsBefore = grid.everywhere("throughline_batch_rows_sum");
         double batchesBefore = grid.everywhere("throughline_batch_rows_count");

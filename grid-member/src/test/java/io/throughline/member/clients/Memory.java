@@ -4,10 +4,10 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
-import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.fixture.CachedCopies;
 import java.time.Duration;
 
-/** What a map holds in memory. A query asks that alone, so looking doesn't refill. */
+/** What a map holds in memory. Looking does not refill it. */
 final class Memory {
 
     static final Duration TTL = Duration.ofSeconds(5);
@@ -15,7 +15,7 @@ final class Memory {
     private Memory() {}
 
     static boolean holds(IMap<String, ?> map, String key) {
-        return !map.keySet(Predicates.equal("__key", key)).isEmpty();
+        return CachedCopies.inMemory(map, key);
     }
 
     /**

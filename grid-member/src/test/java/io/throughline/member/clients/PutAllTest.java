@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -96,7 +96,7 @@ class PutAllTest {
     /** Which of the others are stored depends on the order that Hazelcast gives them. */
     @Test
     void where_one_is_refused_a_get_returns_what_became_of_the_others() {
-        keys.forEach(key -> kv.set(key, "old", 60, TimeUnit.SECONDS));
+        keys.forEach(key -> CachedCopies.setLasting(kv, key, "old"));
 
         assertMemoryAgreesWhereOneIsRefused();
     }

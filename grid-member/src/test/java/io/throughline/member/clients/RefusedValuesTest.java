@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.text.ChoiceFormat;
 import java.time.LocalDate;
@@ -141,7 +142,7 @@ class RefusedValuesTest {
                 .map(FormatValues::one)
                 .findFirst()
                 .orElseThrow();
-        map.set(key, earlier, 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(map, key, earlier);
         List<ThrowingCallable> overwrites = List.of(
                 () -> map.put(key, bad.value()),
                 () -> map.set(key, bad.value()),

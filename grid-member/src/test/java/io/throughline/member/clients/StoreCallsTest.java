@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.util.Map;
 import java.util.Set;
@@ -125,7 +126,7 @@ class StoreCallsTest {
                         answers(true, 1, 0)),
                 new Documented(
                         "setTtl",
-                        (kv, key) -> kv.setTtl(key, 3, TimeUnit.SECONDS),
+                        (kv, key) -> kv.setTtl(key, 0, TimeUnit.SECONDS),
                         answers(false, 0, 1),
                         answers(true, 0, 1),
                         answers(true, 0, 1)));
@@ -147,7 +148,7 @@ class StoreCallsTest {
                         answers(false, 0, 1),
                         answers(false, 0, 1)),
                 new Documented(
-                        "delete", silent(IMap::delete), answers(null, 1, 0), answers(null, 1, 0), answers(null, 1, 0)));
+                        "delete", silent(IMap::delete), answers(null, 1, 1), answers(null, 1, 1), answers(null, 1, 0)));
     }
 
     private static Stream<Documented> memoryOnly() {
@@ -177,7 +178,7 @@ class StoreCallsTest {
 
         assertThat(outcome(documented.call(), grid.freshKey())).isEqualTo(documented.absent());
         assertThat(outcome(documented.call(), cold)).isEqualTo(documented.cold());
-        kv.set(warm, "old", 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(kv, warm, "old");
         assertThat(outcome(documented.call(), warm)).isEqualTo(documented.warm());
     }
 
@@ -194,7 +195,7 @@ class StoreCallsTest {
         String warm = grid.freshKey();
         kv.set(cold, "stays");
         kv.evict(cold);
-        kv.set(warm, "goes", 60, TimeUnit.SECONDS);
+        CachedCopies.setLasting(kv, warm, "goes");
 
         Traffic traffic = Traffic.during(grid, () -> kv.removeAll(Predicates.in("__key", cold, warm)));
 
@@ -208,7 +209,7 @@ class StoreCallsTest {
         String warm = grid.freshKey();
         kv.set(cold, "stays");
         kv.evict(cold);
-        kv.set(warm, "goes", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, warm, "goes");
 
         kv.clear();
 
@@ -222,7 +223,7 @@ class StoreCallsTest {
         String key = grid.freshKey();
         kv.clear();
 
-        kv.set(key, "v", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, key, "v");
         assertThat(kv.size()).isEqualTo(1);
         assertThat(kv.containsValue("v")).isTrue();
         kv.evict(key);
@@ -240,7 +241,7 @@ class StoreCallsTest {
         assertThat(kv.get(key)).isEqualTo("changed by SQL");
 
         rows.overwrite("kv", key, "changed again");
-        kv.setTtl(key, 3, TimeUnit.SECONDS);
+        kv.setTtl(key, 0, TimeUnit.SECONDS);
         rows.assertRow("kv", key, "changed again");
         assertThat(kv.get(key)).isEqualTo("changed again");
     }

@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -164,7 +164,7 @@ class ValuesTest {
         String ada = person(people, "Ada", 1815, "London");
         person(people, "Alan", 1912, "London");
         person(people, "Grace", 1906, "New York");
-        people.forEach((id, document) -> documents.set(id, document, 1, TimeUnit.HOURS));
+        people.forEach((id, document) -> CachedCopies.setLasting(documents, id, document));
 
         assertThat(names(Predicates.greaterThan("born", 1900))).containsExactlyInAnyOrder("Alan", "Grace");
         assertThat(names(Predicates.equal("at.city", "London"))).containsExactlyInAnyOrder("Ada", "Alan");

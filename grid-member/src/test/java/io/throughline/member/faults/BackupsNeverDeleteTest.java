@@ -123,7 +123,7 @@ class BackupsNeverDeleteTest {
             for (int i = 0; i < WRITERS; i++) {
                 stretching.add(others.submit(() -> {
                     while (!done.get()) {
-                        kv.setTtl(key, 5, TimeUnit.SECONDS);
+                        kv.setTtl(key, 0, TimeUnit.SECONDS);
                     }
                 }));
             }

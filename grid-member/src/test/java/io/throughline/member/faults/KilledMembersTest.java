@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.HeldKey;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -143,7 +143,7 @@ class KilledMembersTest {
         List<String> keys =
                 IntStream.range(0, 200).mapToObj(i -> grid.freshKey()).toList();
         kv.evictAll();
-        keys.forEach(key -> kv.set(key, "v", 5, TimeUnit.MINUTES));
+        keys.forEach(key -> CachedCopies.setLasting(kv, key, "v"));
         // With one backup replica, it would lack about a third.
         await().untilAsserted(() ->
                 assertThat(entriesOf(3, "owned") + entriesOf(3, "backup")).isEqualTo(keys.size()));

@@ -11,6 +11,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.HashMap;
@@ -166,7 +167,7 @@ class StalledBackupTest {
     private Map<String, String> writePastTheFrozenBackup() {
         List<String> keys = keysOfOwner(41);
         String filler = keys.get(40);
-        keys.forEach(key -> kv.set(key, "old", 5, MINUTES));
+        keys.forEach(key -> CachedCopies.setLasting(kv, key, "old"));
         frozen.pause();
         // These fill the sockets, so that the later backups stay in the owner's heap.
         for (int value = 0; value < 8; value++) {
@@ -174,7 +175,7 @@ class StalledBackupTest {
         }
         Map<String, String> rows = new HashMap<>();
         for (int index = 0; index < 40; index += 2) {
-            kv.set(keys.get(index), "new", 5, MINUTES);
+            CachedCopies.setLasting(kv, keys.get(index), "new");
             kv.delete(keys.get(index + 1));
             rows.put(keys.get(index), "new");
             rows.put(keys.get(index + 1), "deleted");

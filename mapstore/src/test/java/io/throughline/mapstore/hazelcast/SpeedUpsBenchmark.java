@@ -6,10 +6,12 @@ import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.SideBySide.Side;
 import io.throughline.mapstore.hazelcast.SideBySide.Workload;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -111,9 +112,9 @@ class SpeedUpsBenchmark {
             case CONTROL, "gathered-writes", "coalesced-writes" -> List.of(SETS);
             // A write with a max-idle time is not gathered.
             case "stacked-stores", "inline-backup-acks" ->
-                List.of(Row.of("idle-sets", IN_FLIGHT, map -> map.setAsync(key(KEYS), VALUE, 5, SECONDS, 5, SECONDS)));
+                List.of(Row.of("idle-sets", IN_FLIGHT, map -> map.setAsync(key(KEYS), VALUE, 0, SECONDS, 0, SECONDS)));
             case "early-loads" ->
-                List.of(Row.of("idle-puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE, 5, SECONDS, 5, SECONDS)));
+                List.of(Row.of("idle-puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE, 0, SECONDS, 0, SECONDS)));
             case "gathered-misses" -> List.of(Row.of("misses", IN_FLIGHT, map -> map.getAsync(key(KEYS))));
             case "direct-hits" ->
                 List.of(Row.of(
@@ -215,9 +216,9 @@ class SpeedUpsBenchmark {
 
     private static void fill(IMap<String, String> map, int keys) {
         IntStream.range(0, keys)
-                .mapToObj(number ->
-                        map.setAsync("key-" + number, VALUE, 1, TimeUnit.HOURS).toCompletableFuture())
+                .mapToObj(number -> map.setAsync("key-" + number, VALUE).toCompletableFuture())
                 .toList()
                 .forEach(CompletableFuture::join);
+        IntStream.range(0, keys).forEach(number -> CachedCopies.endIn(map, "key-" + number, Duration.ofHours(1)));
     }
 }

@@ -19,6 +19,7 @@ import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -91,7 +92,7 @@ class SpeedUpsOffTest {
         List<String> keys = keysOfOnePartition(grid, 8);
         // Hazelcast chooses the order, so each key is the failing one once.
         for (String failing : keys) {
-            keys.forEach(key -> grid.kv().set(key, "old", 1, TimeUnit.HOURS));
+            keys.forEach(key -> CachedCopies.setLasting(grid.kv(), key, "old"));
             Map<String, String> entries =
                     keys.stream().collect(Collectors.toMap(key -> key, key -> key.equals(failing) ? "bad" : "new"));
 
@@ -175,7 +176,7 @@ class SpeedUpsOffTest {
             case STACKED_PUT_ALL -> stacksPutAll(grid, kv);
             case EARLY_LOADS -> loadsWithoutThreads(grid, grid.kv());
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
-            case GATHERED_HITS -> answersWithoutOperations(grid, kv, key -> kv.set(key, "v", 1, TimeUnit.MINUTES));
+            case GATHERED_HITS -> answersWithoutOperations(grid, kv, key -> CachedCopies.setLasting(kv, key, "v"));
             case GATHERED_MISSES -> answersWithoutOperations(grid, kv, kv::delete);
             case GATHERED_WRITES -> writesWithoutOperations(grid, kv);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
@@ -273,7 +274,7 @@ class SpeedUpsOffTest {
 
     private static boolean answersHitBeforeStore(EmbeddedGrid grid, IMap<String, String> kv) throws Exception {
         List<String> keys = keysOfOnePartition(grid, 2);
-        keys.forEach(key -> kv.set(key, "v", 1, TimeUnit.MINUTES));
+        keys.forEach(key -> CachedCopies.setLasting(kv, key, "v"));
         HazelcastInstance owner = grid.ownersOf(keys.get(0)).get(0);
         try (HeldRow held = HeldRow.of(grid.database(), SHARD, keys.get(0))) {
             var put = kv.setAsync(keys.get(0), "waits").toCompletableFuture();
@@ -310,7 +311,7 @@ class SpeedUpsOffTest {
 
     /** A set with a max-idle time is not gathered. */
     private static void setInSteps(IMap<String, String> kv, String key) {
-        kv.set(key, "v", 1, TimeUnit.MINUTES, 1, TimeUnit.MINUTES);
+        kv.set(key, "v", 0, TimeUnit.MINUTES, 0, TimeUnit.MINUTES);
     }
 
     private static boolean sharesCommits(EmbeddedGrid grid, IMap<String, String> kv) {

@@ -11,11 +11,11 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.listener.EntryEvictedListener;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.mapstore.LoadProgress;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
@@ -172,20 +171,15 @@ class OutOfServiceTest {
                                 .extracting(LoadProgress::entries)
                                 .containsExactly(1L));
         IMap<Long, HazelcastJsonValue> watched = client.getMap("watched");
-        AtomicBoolean evicted = new AtomicBoolean();
-        watched.addEntryListener((EntryEvictedListener<Long, HazelcastJsonValue>) event -> evicted.set(true), false);
-        await().until(() -> {
-            assertThat(watched.get(1L)).isNotNull();
-            shop.execute("UPDATE shop.watched SET count = count + 1");
-            return evicted.get();
-        });
+        CachedCopies.awaitDroppedAfter(
+                watched, Set.of(1L), () -> shop.execute("UPDATE shop.watched SET count = count"));
     }
 
     @Test
     @Order(3)
     void members_that_disagree_share_partitions_and_backups() {
         IMap<Long, HazelcastJsonValue> good = first.getMap("good");
-        LongStream.range(0, 100).forEach(key -> good.set(key, VALUE, 1, TimeUnit.HOURS));
+        LongStream.range(0, 100).forEach(key -> CachedCopies.setLasting(good, key, VALUE));
         shop.execute("CREATE TABLE shop.child () INHERITS (shop.good)");
         HazelcastInstance second = grid.join();
         grid.awaitSafe();
@@ -199,7 +193,7 @@ class OutOfServiceTest {
         long served = keyOf(first, 0);
         long removed = keyOf(first, served + 1);
         first.executeTransaction(transaction -> transaction.getMap("good").remove(removed));
-        second.getMap("good").set(served, json("{'count':2}"), 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(second.getMap("good"), served, json("{'count':2}"));
         first.executeTransaction(transaction -> transaction.getMap("good").put(served, json("{'count':3}")));
 
         shop.execute("DROP TABLE shop.child");

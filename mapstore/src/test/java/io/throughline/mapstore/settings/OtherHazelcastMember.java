@@ -12,12 +12,12 @@ import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
 import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.mapstore.inventory.InventorySource;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** The program that {@link OtherHazelcastTest} runs: a member that makes one call of each kind. Its argument is throughline.yaml. */
 final class OtherHazelcastMember {
@@ -70,8 +70,8 @@ final class OtherHazelcastMember {
 
     private static void queryMixedTypes(IMap<String, HazelcastJsonValue> documents) {
         documents.addIndex(IndexType.SORTED, "zip");
-        documents.set("text", new HazelcastJsonValue("{\"zip\": \"EC1A\"}"), 1, TimeUnit.HOURS);
-        documents.set("number", new HazelcastJsonValue("{\"zip\": 10115}"), 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(documents, "text", new HazelcastJsonValue("{\"zip\": \"EC1A\"}"));
+        CachedCopies.setLasting(documents, "number", new HazelcastJsonValue("{\"zip\": 10115}"));
         assertThat(documents.keySet(Predicates.equal("zip", 10115))).containsExactly("number");
     }
 

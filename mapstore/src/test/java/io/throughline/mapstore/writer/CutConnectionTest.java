@@ -8,11 +8,11 @@ import com.hazelcast.map.IMap;
 import io.throughline.localmembers.TcpProxy.Direction;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.io.IOException;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ class CutConnectionTest {
     /** Sent again, it could be taken twice: by then the row may have forgotten it. Its client asks the shard. */
     @Test
     void an_attempt_whose_answer_was_lost_is_not_sent_again_and_not_kept_in_memory() {
-        shard.grid.kv().set(shard.key, "outlasts the test unless it is evicted", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(shard.grid.kv(), shard.key, "outlasts the test unless it is evicted");
         IMap<String, Object> attempts = shard.grid.member(0).getMap("kv");
         long deadline = System.currentTimeMillis() + 60_000;
         shard.proxy.cutAfter(Direction.TO_CLIENT, 10);

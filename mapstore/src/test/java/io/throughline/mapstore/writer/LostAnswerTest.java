@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.partition.PartitionService;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.FaultProxy.Held;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -131,7 +131,7 @@ class LostAnswerTest {
 
     @Test
     void after_an_unknown_outcome_the_entry_is_evicted_and_the_next_read_asks_the_shard() throws Exception {
-        shard.grid.kv().set(shard.key, "outlasts the test unless it is evicted", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(shard.grid.kv(), shard.key, "outlasts the test unless it is evicted");
         shard.proxy.refuseNew(true);
         shard.proxy.holdToServer();
         CompletableFuture<Void> put =

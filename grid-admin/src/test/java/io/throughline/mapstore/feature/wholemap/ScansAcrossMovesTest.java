@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.listener.EntryExpiredListener;
-import com.hazelcast.map.listener.EntryLoadedListener;
 import com.hazelcast.query.Predicates;
 import io.throughline.admin.move.Move;
 import io.throughline.admin.move.MoveListener;
@@ -17,6 +16,7 @@ import io.throughline.admin.move.MoveOptions;
 import io.throughline.admin.move.Mover;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.AppendX;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldLock;
@@ -455,12 +455,10 @@ class ScansAcrossMovesTest {
 
     @Test
     void loadAll_finds_the_rows_that_have_just_moved() throws Exception {
-        Set<String> loaded = ConcurrentHashMap.newKeySet();
         grid.kv().evictAll();
-        grid.kv().addEntryListener((EntryLoadedListener<String, String>) event -> loaded.add(event.getKey()), false);
         nextMove().decide().cleanUp();
         grid.kv().loadAll(false);
-        soon().untilAsserted(() -> assertThat(loaded).isEqualTo(ENTRIES.keySet()));
+        CachedCopies.awaitSeen(grid.kv(), ENTRIES.keySet());
     }
 
     @Test

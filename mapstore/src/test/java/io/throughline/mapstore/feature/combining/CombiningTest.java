@@ -18,6 +18,7 @@ import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.Sending;
 import io.throughline.client.direct.SentAttempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -125,7 +126,7 @@ class CombiningTest {
             answers();
             return grid.combinedWrites() > before;
         });
-        kv.set(key, "x", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, key, "x");
         PROCESSED.set(0);
     }
 
@@ -209,7 +210,7 @@ class CombiningTest {
 
     @Test
     void a_run_begins_again_on_a_row_that_has_changed_and_still_shares_a_commit() {
-        kv.set(neighbour, "n", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(kv, neighbour, "n");
         sql("UPDATE kv.entries SET value = 'y' WHERE key = '" + key + "'");
         UUID listener = listen();
         double before = grid.combinedWrites();
@@ -302,7 +303,7 @@ class CombiningTest {
     @Test
     void a_stored_call_that_times_out_before_its_turn_is_unknown_and_its_key_is_evicted() throws Exception {
         duringTheCommit(
-                () -> List.of(kv.putAsync(key, "a", 1, TimeUnit.HOURS), append("b")),
+                () -> List.of(kv.putAsync(key, "a"), append("b")),
                 () -> Partitions.onPartitionThread(owner, key, store -> {
                     store.getOffloadedOperations().forEach(CombiningTest::exceedCallTimeout);
                     return true;
@@ -373,14 +374,14 @@ class CombiningTest {
     @Test
     void the_time_to_live_counts_from_before_the_commit() throws Exception {
         AtomicLong held = new AtomicLong();
-        duringTheCommit(() -> List.of(put("a"), kv.putAsync(key, "b", 1, TimeUnit.MINUTES)), () -> {
+        duringTheCommit(() -> List.of(put("a"), kv.putAsync(key, "b")), () -> {
             held.set(System.currentTimeMillis());
             // Hazelcast keeps the end in whole seconds.
             await().until(() -> System.currentTimeMillis() > held.get() + 1100);
         });
         answers();
 
-        assertThat(kv.getEntryView(key).getExpirationTime()).isLessThanOrEqualTo(held.get() + 60_000);
+        assertThat(CachedCopies.view(kv, key).getExpirationTime()).isLessThanOrEqualTo(held.get() + 5_000);
     }
 
     @Test
@@ -579,7 +580,7 @@ class CombiningTest {
 
     private CompletableFuture<?> send(Put put) {
         return client.getMap("kv")
-                .setAsync(key, new AttemptEnvelope(put.attempt().attempt(), put.value()), 1, TimeUnit.HOURS)
+                .setAsync(key, new AttemptEnvelope(put.attempt().attempt(), put.value()))
                 .toCompletableFuture();
     }
 
@@ -595,7 +596,7 @@ class CombiningTest {
     }
 
     private CompletionStage<?> put(String value) {
-        return kv.putAsync(key, value, 1, TimeUnit.HOURS);
+        return kv.putAsync(key, value);
     }
 
     private CompletionStage<?> append(String suffix) {

@@ -31,6 +31,7 @@ import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -193,7 +194,7 @@ class CombiningWithFeaturesTest {
                         map.setAsync(1L, "a"),
                         map.submitToKey(1L, entry -> entry.setValue(null)),
                         map.submitToKey(1L, entry -> entry.setValue("b")),
-                        map.setAsync(1L, "c", 1, TimeUnit.HOURS))));
+                        map.setAsync(1L, "c"))));
 
         assertThat(map.keySet(Predicates.in("this", "x", "a", "b"))).isEmpty();
         assertThat(map.keySet(Predicates.equal("this", "c"))).containsExactly(1L);
@@ -275,7 +276,7 @@ class CombiningWithFeaturesTest {
         String neighbour = Partitions.neighbourOf(member, key);
         awaitCombining(kv, key, "x");
 
-        kv.set(neighbour, "old", 1, TimeUnit.MINUTES);
+        CachedCopies.setLasting(kv, neighbour, "old");
 
         AtomicInteger processed = new AtomicInteger();
         EntryProcessor<String, String, String> sometimes = entry -> entry.setValue(
@@ -336,10 +337,7 @@ class CombiningWithFeaturesTest {
                 Statement lock = holder.createStatement()) {
             holder.setAutoCommit(false);
             lock.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
-            run = queued(
-                    kv,
-                    key,
-                    () -> List.of(kv.setAsync(key, "a", 1, TimeUnit.MINUTES), kv.putAsync(key, "b"), kv.getAsync(key)));
+            run = queued(kv, key, () -> List.of(kv.setAsync(key, "a"), kv.putAsync(key, "b"), kv.getAsync(key)));
             Partitions.awaitOperations(member, key, run.size());
             behind = kv.submitToKey(key, entry -> entry.setValue(entry.getValue() + "!"));
             Partitions.onPartitionThread(member, key, store -> {
@@ -381,7 +379,7 @@ class CombiningWithFeaturesTest {
         String key = Partitions.newKey(member);
         String neighbour = Partitions.neighbourOf(member, key);
         awaitCombining(kv, neighbour, "x");
-        kv.set(key, "old", 1, TimeUnit.MINUTES);
+        CachedCopies.setLasting(kv, key, "old");
         grid.database().execute(SHARD, "UPDATE kv.entries SET value = 'new' WHERE key = '" + key + "'");
         EntryProcessor<String, String, String> read = Map.Entry::getValue;
         List<CompletionStage<?>> run;
@@ -526,21 +524,21 @@ class CombiningWithFeaturesTest {
     }
 
     @Test
-    void a_max_idle_time_is_refused_among_combined_writes_unless_the_map_is_plain() {
-        IMap<String, String> map = member.getMap("codes");
+    void a_lifetime_is_refused_among_combined_writes_where_rows_cannot_expire() {
+        IMap<String, String> map = grid.kv();
         String key = Partitions.newKey(member);
         awaitCombining(map, key, "x");
 
         List<CompletionStage<?>> calls = queued(
                 map,
                 key,
-                () -> List.of(send(map, key, "set", "a"), send(map, key, "set 2", "b"), send(map, key, "idle 3", "c")));
+                () -> List.of(send(map, key, "set", "a"), send(map, key, "set", "b"), send(map, key, "idle 3", "c")));
 
         assertThat(calls.get(2))
                 .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .withMessageContaining("[REFUSED EXPIRY_UNSUPPORTED]");
-        assertThat(row("codes", key)).isEqualTo("b 2");
+        assertThat(Partitions.rows(grid.database(), key)).containsExactly("b");
     }
 
     @ParameterizedTest

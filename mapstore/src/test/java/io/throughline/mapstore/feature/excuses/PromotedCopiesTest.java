@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -19,7 +20,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,8 +41,8 @@ class PromotedCopiesTest {
             HazelcastInstance killed = grid.member(2);
             List<String> inherited = grid.keysOf(killed, "inherited-");
             List<String> own = grid.keysOf(grid.member(0), "own-");
-            inherited.forEach(key -> kv.set(key, "old", 5, TimeUnit.MINUTES));
-            own.forEach(key -> kv.set(key, "old", 5, TimeUnit.MINUTES));
+            inherited.forEach(key -> CachedCopies.setLasting(kv, key, "old"));
+            own.forEach(key -> CachedCopies.setLasting(kv, key, "old"));
             List.of("shard-1", "shard-2")
                     .forEach(shard -> database.execute(shard, "UPDATE kv.entries SET value = 'new'"));
             statement.execute("BEGIN; LOCK TABLE throughline.backup_claim");

@@ -25,6 +25,7 @@ import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -362,7 +363,8 @@ class EntryTtlTest {
         Events events = Events.of(map);
         QueryCache<String, String> cache = map.getQueryCache("all", Predicates.alwaysTrue(), true);
         map.set("k", "last", 1, HOURS);
-        soon().until(() -> map.getEntryView("k") == null && cache.isEmpty());
+        soon().until(() -> !CachedCopies.inMemory(map, "k"));
+        assertThat(cache.get("k")).isEqualTo("last");
         assertThat(map.get("k")).isEqualTo("last");
 
         execute("UPDATE carts_any.entries SET expires_at = now() WHERE map = 'carts-heard'");
@@ -448,9 +450,11 @@ class EntryTtlTest {
     }
 
     @Test
-    void max_idle_is_refused() {
-        assertThatThrownBy(() -> codes.set("idle", "v", 1, HOURS, 1, HOURS))
-                .hasMessageContainingAll("[REFUSED EXPIRY_UNSUPPORTED]", "max-idle", "setTtl");
+    void max_idle_ends_a_row_and_the_maps_own_is_refused() {
+        codes.set("idle", "v", 0, HOURS, 1, MILLISECONDS);
+        soon().until(
+                        () -> query("SELECT key FROM codes.entries WHERE key = 'idle' AND expires_at > now()"),
+                        List::isEmpty);
         assertThat(codes.get("idle")).isNull();
 
         GridConfig file = grid.database().config(grid.database().yaml() + MAPS);

@@ -16,6 +16,7 @@ import io.throughline.client.direct.Sending;
 import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.FeedStatus;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -314,7 +315,7 @@ class ChangeFeedTest {
     @Test
     void no_entry_outlasts_its_feed_by_more_than_the_time_to_live() throws SQLException {
         IMap<Integer, HazelcastJsonValue> parents = withKeptRow("parents", 4);
-        parents.set(6, row(6, "old"), 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(parents, 6, row(6, "old"));
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
             long stopped = System.currentTimeMillis();
@@ -359,14 +360,15 @@ class ChangeFeedTest {
     }
 
     @Test
-    void an_entry_ends_with_keep_for_or_with_its_own_time_to_live() {
+    void a_copy_ends_with_keep_for_and_takes_no_time_to_live_of_its_own() {
         IMap<String, String> brief = member.getMap("brief");
         IMap<String, String> words = member.getMap("words");
-
         brief.set("a", "1");
-        words.set("short", "1", 2, TimeUnit.SECONDS);
 
-        await().until(() -> endOf(brief, "a") == 0 && endOf(words, "short") == 0);
+        await().until(() -> endOf(brief, "a") == 0);
+
+        assertThatThrownBy(() -> words.set("short", "1", 2, TimeUnit.SECONDS))
+                .hasMessageContainingAll("[REFUSED EXPIRY_UNSUPPORTED]", "keep-for");
         assertThatThrownBy(() -> words.putTransient("b", "1", 0, TimeUnit.SECONDS))
                 .hasMessageContaining("has keep-for");
     }
@@ -398,7 +400,7 @@ class ChangeFeedTest {
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
             await().until(() -> {
-                watched.set(key, "old", 1, TimeUnit.HOURS);
+                CachedCopies.setLasting(watched, key, "old");
                 return endOf(watched, key) > 0;
             });
             shop.execute(ChangeNotes.OF_MEMBER + "; UPDATE watched.entries SET value = 'new'");

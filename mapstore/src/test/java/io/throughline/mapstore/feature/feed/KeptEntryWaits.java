@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.EntryView;
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tells from an entry's end whether a lease prolongs it. */
@@ -16,7 +17,7 @@ final class KeptEntryWaits {
 
     /** Returns when the entry leaves memory unless the feed proves more, or 0 if it is not there. */
     static <K> long endOf(IMap<K, ?> map, K key) {
-        EntryView<K, ?> entry = map.getEntryView(key);
+        EntryView<K, ?> entry = CachedCopies.view(map, key);
         return entry == null ? 0 : entry.getExpirationTime();
     }
 

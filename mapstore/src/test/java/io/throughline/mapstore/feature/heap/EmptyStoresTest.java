@@ -11,6 +11,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.listener.EntryAddedListener;
 import io.throughline.mapstore.NearCaches;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,7 +71,7 @@ class EmptyStoresTest {
         IMap<String, String> map = owner.getMap("plain");
         List<String> added = new CopyOnWriteArrayList<>();
         map.addEntryListener((EntryAddedListener<String, String>) event -> added.add(event.getValue()), true);
-        map.set(key, "first", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(map, key, "first");
         map.get(key);
         long hits = map.getLocalMapStats().getHits();
         map.evict(key);
@@ -89,7 +89,7 @@ class EmptyStoresTest {
 
     @Test
     void a_record_store_stays_for_an_entry_a_lock_an_index_a_near_cache_and_an_operation() throws Exception {
-        owner.getMap("filled").set(key, "v", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(owner.getMap("filled"), key, "v");
         owner.getMap("locked").lock(key);
         owner.getMap("indexed").addIndex(IndexType.HASH, "this");
         HazelcastInstance client = grid.newClient(config -> NearCaches.enable(config, "near"));
@@ -114,7 +114,7 @@ class EmptyStoresTest {
         IMap<String, String> map = emptied("versions");
         awaitDropped(owner, "versions");
 
-        map.set(key, "next", 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(map, key, "next");
 
         assertThat(grid.members())
                 .allSatisfy(member -> assertThat(version(member, "versions")).isOne());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -42,8 +43,8 @@ class KeptEvictionTest {
 
                 eviction.shrink(new EarlyEviction.Held(2, 0, 0), 1);
 
-                assertThat(writtenFirst).allMatch(key -> map.getEntryView(key) != null);
-                assertThat(keys.stream().filter(key -> map.getEntryView(key) != null))
+                assertThat(writtenFirst).allMatch(key -> CachedCopies.inMemory(map, key));
+                assertThat(keys.stream().filter(key -> CachedCopies.inMemory(map, key)))
                         .hasSizeLessThan(100);
             });
         }

@@ -4,12 +4,12 @@ import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.hazelcast.map.listener.EntryLoadedListener;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.LoadProgress;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -27,9 +27,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -107,10 +105,6 @@ class LoadsAcrossMovesTest {
     /** Runs an initial load that learns newer routes only when a shard rejects it. */
     private void assertLoadsAll(String map, Placement known, Runnable beforeKeys) {
         fill(map);
-        Set<String> loaded = ConcurrentHashMap.newKeySet();
-        grid.member(0)
-                .getMap(map)
-                .addEntryListener((EntryLoadedListener<String, Object>) event -> loaded.add(event.getKey()), false);
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "test");
         List<ShardPool> pools = config.shards().stream()
@@ -129,7 +123,7 @@ class LoadsAcrossMovesTest {
             loads.loadAtStart(map, InitialLoad.ALL);
             await().until(() -> loads.progress().get(0).ended());
             assertThat(loads.progress()).containsExactly(new LoadProgress(map, KEYS.size(), 100, true, ""));
-            await().until(() -> loaded, Set.copyOf(KEYS)::equals);
+            CachedCopies.awaitSeen(grid.member(0).getMap(map), KEYS);
         } finally {
             pools.forEach(ShardPool::close);
         }

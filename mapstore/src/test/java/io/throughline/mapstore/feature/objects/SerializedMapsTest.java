@@ -24,6 +24,7 @@ import example.shop.Shop.OrderKey;
 import example.shop.Shop.Price;
 import example.shop.Shop.Visitor;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -247,7 +248,7 @@ class SerializedMapsTest {
             // A refresh keeps the record, and with it its hits. After an expiry they would begin again.
             await().pollInterval(Duration.ofMillis(100)).until(() -> {
                 assertThat(map.get(key)).isEqualTo(new Coupon("kept"));
-                var view = map.getEntryView(key);
+                var view = CachedCopies.view(map, key);
                 return view != null && view.getHits() > 25;
             });
         });

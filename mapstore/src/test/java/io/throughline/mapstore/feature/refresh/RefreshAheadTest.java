@@ -7,23 +7,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
-import com.hazelcast.map.listener.EntryAddedListener;
-import com.hazelcast.map.listener.EntryExpiredListener;
-import com.hazelcast.map.listener.EntryLoadedListener;
-import com.hazelcast.map.listener.EntryUpdatedListener;
+import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.localmembers.TcpProxy.Direction;
 import io.throughline.localpostgres.Node;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.FaultProxy;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -41,11 +39,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -154,7 +150,7 @@ class RefreshAheadTest {
         kv.set(key, "v");
         double refreshed = refreshes();
         age(key, TTL.minusSeconds(2));
-        await().until(() -> kv.getEntryView(key) == null);
+        await().until(() -> !CachedCopies.inMemory(kv, key));
         assertThat(refreshes()).isEqualTo(refreshed);
     }
 
@@ -224,7 +220,7 @@ class RefreshAheadTest {
     private static Map<String, Runnable> whatComesBetween(String key) {
         Map<String, Runnable> between = new LinkedHashMap<>();
         between.put("a put", () -> kv.set(key, "put"));
-        between.put("a time to live of its own", () -> kv.set(key, "first", 1, TimeUnit.HOURS));
+        between.put("a put of the same value", () -> kv.set(key, "first"));
         between.put("a removal", () -> kv.delete(key));
         between.put("an eviction", () -> kv.evict(key));
         between.put("an eviction and a load", () -> {
@@ -296,13 +292,13 @@ class RefreshAheadTest {
     }
 
     @Test
-    void another_row_comes_as_after_an_expiry_and_leaves_no_backup_behind() {
+    void another_row_reaches_query_caches_and_leaves_no_backup_behind() {
         String key = newKey("other");
         kv.set(key, "before");
         HazelcastInstance backup = grid.member(1);
         await().until(() -> !inMemory(backup, key).isEmpty());
-        Queue<String> events = new ConcurrentLinkedQueue<>();
-        var listener = kv.addEntryListener(new Listener(events), key, true);
+        QueryCache<String, String> cache = kv.getQueryCache(key, Predicates.equal("__key", key), true);
+        database.execute(SHARD, "UPDATE kv.entries SET value = 'after' WHERE key = '" + key + "'");
 
         refresh(key, (asked, answer) -> {
             answer.accept("before", null);
@@ -316,40 +312,9 @@ class RefreshAheadTest {
         });
 
         assertThat(kv.get(key)).isEqualTo("after");
-        await().untilAsserted(() -> assertThat(events).containsExactly("EXPIRED null", "LOADED after"));
+        await().until(() -> "after".equals(cache.get(key)));
         await().until(() -> inMemory(backup, key).isEmpty());
-        kv.removeEntryListener(listener);
-    }
-
-    private record Listener(Queue<String> events)
-            implements EntryAddedListener<String, String>,
-                    EntryUpdatedListener<String, String>,
-                    EntryLoadedListener<String, String>,
-                    EntryExpiredListener<String, String> {
-
-        private void note(EntryEvent<String, String> event) {
-            events.add(event.getEventType() + " " + event.getValue());
-        }
-
-        @Override
-        public void entryAdded(EntryEvent<String, String> event) {
-            note(event);
-        }
-
-        @Override
-        public void entryUpdated(EntryEvent<String, String> event) {
-            note(event);
-        }
-
-        @Override
-        public void entryLoaded(EntryEvent<String, String> event) {
-            note(event);
-        }
-
-        @Override
-        public void entryExpired(EntryEvent<String, String> event) {
-            note(event);
-        }
+        cache.destroy();
     }
 
     @Test

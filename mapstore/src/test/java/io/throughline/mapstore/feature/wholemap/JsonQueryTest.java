@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.wholemap;
 
-import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.query.QueryException;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.RandomJson;
@@ -137,7 +137,7 @@ class JsonQueryTest {
     @Test
     void a_search_of_memory_fails_if_it_reads_an_integer_beyond_64_bits() {
         IMap<Object, HazelcastJsonValue> map = grid.member(0).getMap("large");
-        map.set(LARGE, LARGE, 1, HOURS);
+        CachedCopies.setLasting(map, LARGE, LARGE);
 
         for (String attribute : List.of("id", "list[1]", "__key.id")) {
             assertThatThrownBy(() -> map.localKeySet(Predicates.equal(attribute, null)))

@@ -120,7 +120,8 @@ class StoredCallsTest {
 
     private long inMemory(IMap<?, ?> map) {
         return grid.members().stream()
-                .mapToLong(member -> member.getMap(map.getName()).localKeySet().size())
+                .mapToLong(member ->
+                        member.getMap(map.getName()).getLocalMapStats().getOwnedEntryCount())
                 .sum();
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.LongTtl;
@@ -80,7 +81,7 @@ class EarlyLoadsTest {
                 }
                 return threadsAskedFor() - before < 5;
             });
-            assertThat(kv.getEntryView("a").getTtl()).isEqualTo(LongTtl.TTL.toMillis());
+            assertThat(CachedCopies.view(kv, "a").getTtl()).isEqualTo(LongTtl.TTL.toMillis());
         }
     }
 

@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.speedup;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -91,8 +91,8 @@ class GatheredHitsTest {
     void put() {
         key = grid.keysOn(owner, SHARD, UUID.randomUUID().toString(), 1).get(0);
         neighbour = Partitions.neighbourOf(owner, key);
-        kv.set(key, "first", 1, HOURS);
-        kv.set(neighbour, "next", 1, HOURS);
+        CachedCopies.setLasting(kv, key, "first");
+        CachedCopies.setLasting(kv, neighbour, "next");
     }
 
     @AfterAll

@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.speedup;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,7 +73,7 @@ class GatheredWritesInTroubleTest {
                 kv.set(key, "first");
                 threads.executeOnPartitionThreads(hang);
                 resultOf(hang.begun);
-                Future<?> set = kv.setAsync(key, "second", 1, HOURS).toCompletableFuture();
+                Future<?> set = kv.setAsync(key, "second").toCompletableFuture();
                 await().until(() -> Partitions.inMemory(owner, key), "second"::equals);
 
                 Future<?> demoted = Partitions.inBackground(() -> {

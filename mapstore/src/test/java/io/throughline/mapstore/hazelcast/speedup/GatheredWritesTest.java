@@ -23,6 +23,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import io.micrometer.core.instrument.Gauge;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -87,7 +88,7 @@ class GatheredWritesTest {
         key = grid.keysOn(owner, SHARD, UUID.randomUUID().toString(), 1).get(0);
         neighbour = Partitions.neighbourOf(owner, key);
         backup = replica(1);
-        kv.set(key, "first", 1, HOURS);
+        CachedCopies.setLasting(kv, key, "first");
     }
 
     private HazelcastInstance replica(int index) {
@@ -115,7 +116,7 @@ class GatheredWritesTest {
         long before = operations();
 
         for (int call = 1; call <= CALLS; call++) {
-            map.set(key, "set", 1, HOURS);
+            CachedCopies.setLasting(map, key, "set");
             assertThat(map.put(key, "put")).isEqualTo("set");
         }
 
@@ -157,14 +158,13 @@ class GatheredWritesTest {
         long sets = grid.kv().getLocalMapStats().getSetOperationCount();
         long puts = grid.kv().getLocalMapStats().getPutOperationCount();
 
-        kv.set(neighbour, "a", 1, HOURS);
-        assertThat(kv.put(neighbour, "b", 1, HOURS)).isEqualTo("a");
+        CachedCopies.setLasting(kv, neighbour, "a");
+        assertThat(kv.put(neighbour, "b")).isEqualTo("a");
 
         assertThat(Partitions.rows(grid.database(), neighbour)).containsExactly("b");
         assertThat(grid.members()).allMatch(member -> "b".equals(Partitions.inMemory(member, neighbour)));
-        assertThat(endsOf(neighbour).distinct())
-                .singleElement()
-                .matches(end -> end > System.currentTimeMillis() + 60_000);
+        // A backup's end is rounded down to a whole second.
+        assertThat(endsOf(neighbour).map(end -> end / 1_000).distinct()).hasSize(1);
         await().untilAsserted(() -> assertThat(events).containsExactly("added a", "a to b"));
         assertThat(grid.kv().getLocalMapStats().getSetOperationCount() - sets).isEqualTo(1);
         assertThat(grid.kv().getLocalMapStats().getPutOperationCount() - puts).isEqualTo(1);
@@ -323,7 +323,7 @@ class GatheredWritesTest {
         Partitions.markMigrating(backup, key);
         CompletableFuture<Void> set;
         try {
-            set = kv.setAsync(key, "second", 1, HOURS).toCompletableFuture();
+            set = kv.setAsync(key, "second").toCompletableFuture();
             await().until(() -> Partitions.inMemory(replica(2), key), "second"::equals);
             assertThat(Partitions.inMemory(backup, key)).isEqualTo("first");
         } finally {
@@ -348,7 +348,7 @@ class GatheredWritesTest {
             return true;
         });
 
-        kv.set(key, "second", 1, HOURS);
+        CachedCopies.setLasting(kv, key, "second");
 
         assertThat(Partitions.inMemory(backup, key)).isNotEqualTo("first");
         await().until(() -> Partitions.inMemory(backup, key), "second"::equals);

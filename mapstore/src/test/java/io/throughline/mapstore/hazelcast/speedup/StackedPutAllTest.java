@@ -11,6 +11,7 @@ import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,7 +159,7 @@ class StackedPutAllTest {
     @Test
     void a_refused_row_is_named_and_the_stored_ones_leave_memory() {
         List<String> keys = keysIn(6, "refused", PART);
-        keys.forEach(key -> kv.set(key, "old", 1, TimeUnit.HOURS));
+        keys.forEach(key -> CachedCopies.setLasting(kv, key, "old"));
         Map<String, Object> entries = entries(keys, "new");
         entries.put(keys.get(0), "bad");
 

@@ -11,7 +11,6 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
-import com.hazelcast.map.listener.EntryLoadedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
@@ -23,6 +22,7 @@ import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.transaction.TransactionContext;
 import io.throughline.mapstore.CompositeKey;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -46,7 +46,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -483,11 +482,8 @@ class UserTableTest {
         parts.removeAll(Predicates.greaterThan("id", 20));
         assertThat(parts.size()).isEqualTo(20);
 
-        Set<Object> loaded = ConcurrentHashMap.newKeySet();
-        parts.addEntryListener(
-                (EntryLoadedListener<Integer, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
         parts.loadAll(true);
-        await().until(() -> loaded.size() == 20);
+        CachedCopies.awaitSeen(parts, parts.keySet());
         parts.clear();
         assertThat(shop.query("SELECT id FROM shop.parts")).isEmpty();
     }
@@ -772,12 +768,9 @@ class UserTableTest {
         shop.execute(insert + "VALUES ('long' || repeat('g', 600), 0)");
         IMap<String, HazelcastJsonValue> pages = client.getMap(name);
         String[] naming = {"longggg", "keys have 1 to 512", "\"shop\".\"" + name + "\"", "with SQL"};
-        Set<Object> loaded = ConcurrentHashMap.newKeySet();
 
-        pages.addEntryListener(
-                (EntryLoadedListener<String, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
         pages.loadAll(true);
-        await().untilAsserted(() -> assertThat(loaded).hasSize(200));
+        CachedCopies.awaitSeen(pages, pages.keySet(Predicates.like("path", "page%")));
 
         var entries = pages.iterator(1);
         assertThatThrownBy(entries::next).hasMessageContainingAll(naming);
@@ -796,15 +789,10 @@ class UserTableTest {
     void rows_with_composite_keys_are_loaded_again_and_from_standbys() {
         IMap<String, HazelcastJsonValue> copied = client.getMap("copied");
         String key = CompositeKey.of(1, "a");
-        Set<Object> loaded = ConcurrentHashMap.newKeySet();
 
         shop.execute("INSERT INTO shop.copied SELECT n % 7, 'item ' || n / 7 FROM generate_series(1, 300) AS n");
-        copied.addEntryListener(
-                (EntryLoadedListener<String, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
         copied.loadAll(true);
-        await().untilAsserted(() -> assertThat(loaded)
-                .containsExactlyInAnyOrderElementsOf(
-                        shop.query("SELECT jsonb_build_array(store, item) FROM shop.copied")));
+        CachedCopies.awaitSeen(copied, shop.query("SELECT jsonb_build_array(store, item) FROM shop.copied"));
 
         copied.set(key, json("{}"));
         await().until(() -> {
@@ -991,7 +979,7 @@ class UserTableTest {
                 : new Person(1, "Ada", "a@b", visits);
         for (HazelcastInstance caller : List.of(client, grid.member(0), grid.member(1))) {
             IMap<Integer, Object> map = caller.getMap(name);
-            map.set(1, ada.apply(1), 1, TimeUnit.HOURS);
+            CachedCopies.setLasting(map, 1, ada.apply(1));
             assertThat(map.containsValue(ada.apply(1))).isTrue();
             for (Object other : List.of(ada.apply(2), json("{'name':'Ada'}"), json("{"), "Ada")) {
                 assertThat(map.containsValue(other)).isFalse();

@@ -25,13 +25,14 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.query.impl.AbstractIndex;
 import com.hazelcast.query.impl.IndexStore;
 import com.hazelcast.query.impl.InternalIndex;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -124,7 +125,8 @@ class TolerantIndexTest {
         }
         set("deleted", TEXT);
         set("evicted", TEXT);
-        documents.set("expires", document(TEXT), 1, TimeUnit.SECONDS);
+        set("expires", TEXT);
+        CachedCopies.endIn(documents, "expires", Duration.ofSeconds(1));
         assertThat(index(grid.member(0)).getPartitionStamp())
                 .as("SQL waits for the index")
                 .isNull();
@@ -132,7 +134,7 @@ class TolerantIndexTest {
         set("changes", "7.5");
         documents.delete("deleted");
         documents.evict("evicted");
-        await().until(() -> documents.getEntryView("expires") == null);
+        await().until(() -> !CachedCopies.inMemory(documents, "expires"));
 
         await().until(() -> index(grid.member(0)).getPartitionStamp() != null);
         assertThat(documents.keySet(and(equal("zip", 10115), equal("floor", 1))))
@@ -268,13 +270,13 @@ class TolerantIndexTest {
     }
 
     private void set(String key, String zip) {
-        documents.set(key, document(zip), 1, TimeUnit.HOURS);
+        CachedCopies.setLasting(documents, key, document(zip));
     }
 
     private static List<String> setMany(String prefix, String zip, IMap<String, HazelcastJsonValue> map) {
         List<String> keys =
                 IntStream.range(10, 30).mapToObj(number -> prefix + number).toList();
-        keys.forEach(key -> map.set(key, document(zip), 1, TimeUnit.HOURS));
+        keys.forEach(key -> CachedCopies.setLasting(map, key, document(zip)));
         return keys;
     }
 

@@ -12,7 +12,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,7 +41,7 @@ class CallTimeoutsTest {
             IMap<String, String> remote = caller.getMap("kv");
 
             try (HeldRow held = HeldRow.of(database, SHARD, key)) {
-                kv.setAsync(key, "held", 1, TimeUnit.MINUTES);
+                kv.setAsync(key, "held");
                 Partitions.awaitOperations(owner, key, 1);
                 kv.setAsync(key, "awaited");
                 remote.setAsync(key, "abandoned");

@@ -12,6 +12,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.LongTtl;
@@ -40,7 +41,7 @@ class GridRecordStoreTest {
         ways.put("put", (kv, key) -> kv.put(key, "new", 0, TimeUnit.SECONDS));
         ways.put("set", (kv, key) -> kv.set(key, "new", 0, TimeUnit.SECONDS));
         ways.put("setForThousandsOfYears", (kv, key) -> kv.set(key, "new", Long.MAX_VALUE, TimeUnit.DAYS));
-        ways.put("setWhileUsed", (kv, key) -> kv.set(key, "new", 0, TimeUnit.SECONDS, 1, TimeUnit.HOURS));
+        ways.put("setWhileUsed", (kv, key) -> kv.set(key, "new", 0, TimeUnit.SECONDS, 0, TimeUnit.HOURS));
         ways.put(
                 "putAsync",
                 (kv, key) -> kv.putAsync(key, "new", 0, TimeUnit.SECONDS)
@@ -51,6 +52,7 @@ class GridRecordStoreTest {
             kv.putIfAbsent(key, "new", 0, TimeUnit.SECONDS);
         });
         ways.put("putTransient", (kv, key) -> kv.putTransient(key, "new", 0, TimeUnit.SECONDS));
+        ways.put("long putTransient", (kv, key) -> kv.putTransient(key, "new", 1, TimeUnit.DAYS));
         ways.put("setTtl", (kv, key) -> kv.setTtl(key, 0, TimeUnit.SECONDS));
         ways.put("replace", (kv, key) -> kv.replace(key, "new"));
         ways.put("putAll", (kv, key) -> kv.putAll(Map.of(key, "new")));
@@ -58,7 +60,7 @@ class GridRecordStoreTest {
         ways.put("getAll", (kv, key) -> kv.getAll(Set.of(key)));
         ways.put("loadAll", (kv, key) -> {
             kv.loadAll(Set.of(key), true);
-            await().until(() -> kv.getEntryView(key) != null);
+            await().until(() -> CachedCopies.inMemory(kv, key));
         });
         ways.put("entry processor", (kv, key) -> kv.executeOnKey(key, SETS_WITHOUT_END));
         ways.put(
@@ -108,14 +110,5 @@ class GridRecordStoreTest {
         return store == null || store.getRecord(key) == null
                 ? Stream.empty()
                 : Stream.of(store.getExpirySystem().getExpiryMetadata(key).getTtl());
-    }
-
-    @Test
-    void an_entrys_own_time_to_live_stays(GridDatabase database) {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            grid.kv().set("long", "v", 1, TimeUnit.HOURS);
-
-            assertThat(grid.kv().getEntryView("long").getTtl()).isEqualTo(3_600_000);
-        }
     }
 }

@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.correction.record;
 
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.EvictionPolicy;
@@ -11,6 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -71,7 +71,7 @@ class HeldValuesTest {
     void an_entry_expires_while_another_key_of_its_partition_is_loaded() throws Exception {
         String warm = Partitions.newKey(member);
         String cold = Partitions.neighbourOf(member, warm);
-        kv.set(warm, "warm", 1, HOURS);
+        CachedCopies.setLasting(kv, warm, "warm");
         kv.set(cold, "cold");
         kv.evict(cold);
         Future<Map<String, String>> results;
@@ -91,7 +91,7 @@ class HeldValuesTest {
     @Test
     void an_entry_expires_while_a_put_all_overwrites_it() throws Exception {
         String key = Partitions.newKey(member);
-        kv.set(key, "old", 1, HOURS);
+        CachedCopies.setLasting(kv, key, "old");
         CompletableFuture<String> heard = new CompletableFuture<>();
         kv.addEntryListener(
                 (EntryUpdatedListener<String, String>) event -> heard.complete(event.getOldValue()), key, true);

@@ -11,6 +11,7 @@ import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.fixture.Brackets;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -19,9 +20,9 @@ import io.throughline.mapstore.hazelcast.access.Serialization;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -112,8 +113,9 @@ class InterceptorsTest {
     @Test
     void a_veto_stops_a_delete_but_not_an_expiry() {
         IMap<String, String> kv = grid.kv();
-        kv.set("vetoed", "kept", 1, TimeUnit.SECONDS);
-        await().until(() -> kv.getEntryView("vetoed") == null);
+        kv.set("vetoed", "kept");
+        CachedCopies.endIn(kv, "vetoed", Duration.ZERO);
+        await().until(() -> !CachedCopies.inMemory(kv, "vetoed"));
 
         assertThatThrownBy(() -> kv.delete("vetoed")).hasMessageContaining("must be kept");
         assertThat(kv.get("vetoed")).isEqualTo("kept");

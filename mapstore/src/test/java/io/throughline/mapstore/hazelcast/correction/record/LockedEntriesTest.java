@@ -11,20 +11,20 @@ import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.iteration.IterationPointer;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.listener.EntryExpiredListener;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.transaction.TransactionContext;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -88,21 +88,19 @@ class LockedEntriesTest {
     }
 
     @Test
-    void a_locked_entry_expires_unread_so_that_listeners_and_near_caches_hear_of_it() throws Exception {
-        CompletableFuture<String> expired = new CompletableFuture<>();
-        kv.addEntryListener(
-                (EntryExpiredListener<String, String>) event -> expired.complete(event.getOldValue()), "unread", true);
+    void a_locked_copy_leaves_memory_unread_so_that_near_caches_hear_of_it() {
         kv.lock("unread");
-
         kv.putTransient("unread", "old", 1, SECONDS);
 
-        assertThat(resultOf(expired)).isEqualTo("old");
+        await().until(() -> Partitions.inMemory(grid.ownersOf("unread").get(0), "unread") == null);
+
         assertThat(kv.isLocked("unread")).isTrue();
     }
 
     @Test
     void a_transaction_hides_no_change_from_readers_and_commits_after_its_entry_has_expired() {
-        kv.set("taken", "old", 2, SECONDS);
+        kv.set("taken", "old");
+        CachedCopies.endIn(kv, "taken", Duration.ofSeconds(2));
         TransactionContext transaction = grid.member(0).newTransactionContext();
         transaction.beginTransaction();
         transaction.getMap("kv").put("taken", "committed");
@@ -142,7 +140,7 @@ class LockedEntriesTest {
 
     private void assertEvictionPassesLock(HazelcastInstance writer, String name, String key) throws Exception {
         IMap<String, String> map = grid.member(0).getMap(name);
-        map.set(key, "old", 1, HOURS);
+        CachedCopies.setLasting(map, key, "old");
         map.lock(key);
         changeRow(name, key);
 
@@ -155,7 +153,7 @@ class LockedEntriesTest {
 
     @Test
     void an_applications_evict_waits_for_the_lock_as_in_hazelcast() throws Exception {
-        kv.set("waits", "old", 1, HOURS);
+        CachedCopies.setLasting(kv, "waits", "old");
         kv.lock("waits");
 
         Future<Boolean> evicted = Partitions.inBackground(() -> kv.evict("waits"));
@@ -168,7 +166,7 @@ class LockedEntriesTest {
 
     @Test
     void load_all_replaces_a_locked_entry() {
-        kv.set("loaded", "old", 1, HOURS);
+        CachedCopies.setLasting(kv, "loaded", "old");
         kv.lock("loaded");
         changeRow("kv", "loaded");
 
@@ -186,10 +184,11 @@ class LockedEntriesTest {
         List<String> keys = Stream.generate(() -> Partitions.neighbourOf(backup, live))
                 .limit(10)
                 .toList();
-        kv.set(live, "live", 1, HOURS);
+        CachedCopies.setLasting(kv, live, "live");
         for (String key : keys) {
             kv.lock(key);
-            kv.set(key, "old", 1, SECONDS);
+            kv.set(key, "old");
+            CachedCopies.endIn(kv, key, Duration.ofSeconds(1));
             changeRow("kv", key);
         }
         SECONDS.sleep(1);

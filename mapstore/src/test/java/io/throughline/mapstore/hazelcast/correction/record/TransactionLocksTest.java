@@ -5,7 +5,6 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static io.throughline.mapstore.hazelcast.Partitions.inBackground;
-import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,12 +17,14 @@ import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -72,7 +73,7 @@ class TransactionLocksTest {
     @BeforeEach
     void counterAtZero() {
         key = Partitions.newKey(member);
-        kv.set(key, "0", 1, HOURS);
+        CachedCopies.setLasting(kv, key, "0");
         arrived = 0;
     }
 
@@ -199,7 +200,8 @@ class TransactionLocksTest {
     @Test
     void a_transaction_does_not_read_an_entry_that_had_expired_before_it_locked() {
         // Hazelcast's own sweeps are 5 s apart, and take a few partitions each.
-        kv.set(key, "0", 1, SECONDS);
+        kv.set(key, "0");
+        CachedCopies.endIn(kv, key, Duration.ZERO);
         grid.database().execute(SHARD, "UPDATE kv.entries SET value = '41' WHERE key = '" + key + "'");
         await().until(() -> Partitions.onPartitionThread(
                 member,
