@@ -314,6 +314,11 @@ public final class EntryRecordStore extends GridRecordStore {
         }
     }
 
+    @Override
+    public boolean isRenewing(Data key) {
+        return renewals != null && renewals.isOpen(key);
+    }
+
     /** Returns the unfinished renewals of rows that would otherwise end before the given time. */
     public Map<Data, CompletableFuture<?>> renewalsDueBy(long time) {
         return renewals == null ? Map.of() : renewals.dueBy(time);

@@ -36,6 +36,11 @@ final class OpenRenewals {
         }
     }
 
+    boolean isOpen(Data key) {
+        Renewal renewal = open.get(key);
+        return renewal != null && !renewal.written().isDone();
+    }
+
     Map<Data, CompletableFuture<?>> dueBy(long time) {
         if (open.isEmpty()) {
             return Map.of();

@@ -68,21 +68,17 @@ final class UnqueuedLoads {
         }
     }
 
-    /**
-     * Returns the loads, or none if the keys need an operation. The record stores of features have their own rules for loads, and a user's view can be slow
-     * for one key.
-     */
+    /** Returns the loads, or none if the keys need an operation. The change feed has its own rules for loads, and a user's view can be slow for one key. */
     List<PendingLoad> begin(Misses misses, GridRecordStore records) {
         StoreArguments arguments = StoreArguments.of(records.getMapContainer());
-        if (records.getClass() != GridRecordStore.class
-                || arguments.store().isWatched()
+        if (arguments.store().isWatched()
                 || arguments.store().readsBack()
                 || records.getInMemoryFormat() != InMemoryFormat.BINARY) {
             return List.of();
         }
         List<PendingLoad> loads = new ArrayList<>(misses.keys().size());
         for (Data key : misses.keys()) {
-            boolean ordinary = records.isQuietFor(key) && !records.isLocked(key) && InputCheck.accepts(key, records);
+            boolean ordinary = records.isQuietFor(key) && !records.isLocked(key) && !records.isRenewing(key) && InputCheck.accepts(key, records);
             PendingLoad load = ordinary ? storeOf(records).loadOf(arguments.key(key), misses.partition()) : null;
             if (load == null) {
                 return List.of();

@@ -350,6 +350,9 @@ public abstract class GridRecordStore extends DefaultRecordStore {
         return waitOf(call) != null;
     }
 
+    /** Tells whether a read has moved the end of a key's row, and the shard has not stored that yet. */
+    public abstract boolean isRenewing(Data key);
+
     /** Tells whether {@link #route} makes a set load an entry that is not in memory. */
     public abstract boolean setsLoad();
 
