@@ -78,7 +78,10 @@ final class UnqueuedLoads {
         }
         List<PendingLoad> loads = new ArrayList<>(misses.keys().size());
         for (Data key : misses.keys()) {
-            boolean ordinary = records.isQuietFor(key) && !records.isLocked(key) && !records.isRenewing(key) && InputCheck.accepts(key, records);
+            boolean ordinary = records.isQuietFor(key)
+                    && !records.isLocked(key)
+                    && !records.isRenewing(key)
+                    && InputCheck.accepts(key, records);
             PendingLoad load = ordinary ? storeOf(records).loadOf(arguments.key(key), misses.partition()) : null;
             if (load == null) {
                 return List.of();

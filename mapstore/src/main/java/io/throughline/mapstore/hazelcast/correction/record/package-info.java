@@ -43,7 +43,7 @@
  *       ({@code TransactionLocksTest})
  *   <li>{@code evict}: It reaches the backups even if the owner lacks the entry. Throughline's own evictions pass locks.
  *       ({@code BackupsTest}, {@code LockedEntriesTest})
- *   <li>{@code evictAll}, {@code putTransient}, {@code size}, {@code getEntryView}, iterators: They stay on the partition thread, and
+ *   <li>{@code evictAll}, {@code putTransient}, {@code size}, iterators: They stay on the partition thread, and
  *       see only memory. ({@code StoreCallsTest})
  *   <li>{@code loadAll}: It is replaced by {@code getAll} operations, which wait in the queue. ({@code MapLoadsTest})
  *   <li>expiry: A cached entry may expire at any time, even under a lock. The purge of an expired row waits in the queue.
