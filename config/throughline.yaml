@@ -6,7 +6,6 @@
 # grid: throughline               # the grid's name
 # partitions: 271                 # the same as hazelcast.partition.count in hazelcast.yaml; fixed once the grid is made
 # members: 3                      # the size that the cluster is meant to have; a majority of it must be heard to serve
-# strict-lease: false             # true: a lost member's keys take no writes for one TTL (docs/internals/write-path.md)
 # resharding: false               # './grid shards enable' sets it; programs then ask the shards which shards there are
 # durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 

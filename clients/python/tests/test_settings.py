@@ -53,6 +53,10 @@ def test_what_is_not_there_has_the_defaults_of_the_members(tmp_path: Path):
         assert read(tmp_path, GOOD.replace("text}", f"text, {key}}}")) == settings  # of use to members only
 
 
+def test_a_retired_key_is_ignored(tmp_path: Path):
+    assert read(tmp_path, GOOD + "strict-lease: true\n") == read(tmp_path, GOOD)
+
+
 def test_who_reads_the_rows_is_said_for_all_maps_or_for_one(tmp_path: Path):
     text = GOOD + "  documents: {value-format: json, read-from: any}\nread: {from: standby, lanes: 4}\n"
     maps = read(tmp_path, text).maps

@@ -12,7 +12,6 @@ KEYS: dict[str, dict[str, Any]] = {
     "grid": {"default": "throughline", "form": "[A-Za-z0-9][A-Za-z0-9._-]{0,62}"},
     "partitions": {"default": 271, "bounds": [1, 32767]},
     "members": {"default": 3, "bounds": [1, 100]},
-    "strict-lease": {"default": False},
     "resharding": {"default": False},
     "durability": {"default": "standbys", "choices": ["standbys", "provider", "single"]},
     "database": {},

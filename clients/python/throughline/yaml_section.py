@@ -14,6 +14,9 @@ from throughline.declared_keys import KEYS
 
 _E = TypeVar("_E", bound=Enum)
 
+# Earlier releases had these keys. They are accepted and ignored, as by the members.
+_RETIRED = {"strict-lease"}
+
 _DURATION = re.compile(r"([0-9]{1,9})(ms|s|m|h|d)")
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 
@@ -138,7 +141,7 @@ class Section:
         below = (path.removeprefix(self._declared) for path in KEYS if path.startswith(self._declared))
         known = [key for key in below if "." not in key and key not in unknown_here]
         for key, node in self._nodes.items():
-            if key not in known:
+            if key not in known and self._name(key) not in _RETIRED:
                 near = difflib.get_close_matches(key.replace("_", "-"), known, n=1)
                 hint = f"did you mean {near[0]}? " if near else ""
                 self._problem(node, key, f"unknown key; {hint}known here: {', '.join(known)}")

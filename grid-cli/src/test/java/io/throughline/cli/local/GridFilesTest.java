@@ -168,12 +168,12 @@ class GridFilesTest {
 
     @Test
     void what_a_user_has_written_above_the_marks_is_kept_too() throws IOException {
-        Files.writeString(settings, "# ours\nstrict-lease: true\n" + Files.readString(settings));
+        Files.writeString(settings, "# ours\ngrid: ours\n" + Files.readString(settings));
 
         start(5801);
 
-        assertThat(settings).content().startsWith("# ours\nstrict-lease: true\n# --- Written by");
-        assertThat(read().strictLease()).isTrue();
+        assertThat(settings).content().startsWith("# ours\ngrid: ours\n# --- Written by");
+        assertThat(read().grid()).isEqualTo("ours");
     }
 
     @Test

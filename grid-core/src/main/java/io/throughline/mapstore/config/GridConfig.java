@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param grid the grid's name
  * @param partitions Hazelcast's partition count, 1 to 32,767
  * @param members the size that the cluster is meant to have; a majority of it must be heard to serve and to fence
- * @param strictLease whether partitions of a member that did not leave in order are not written for one TTL
  * @param migration absent where this member only checks the schema and never changes it
  * @param shards in the file's order, at least one, names unique
  * @param attempts what rows take from resilient clients
@@ -40,7 +39,6 @@ public record GridConfig(
         String grid,
         int partitions,
         int members,
-        boolean strictLease,
         DatabaseConfig database,
         @Nullable MigrationConfig migration,
         List<ShardConfig> shards,
@@ -137,7 +135,6 @@ public record GridConfig(
                 grid,
                 partitions,
                 members,
-                strictLease,
                 database,
                 owner,
                 otherShards,

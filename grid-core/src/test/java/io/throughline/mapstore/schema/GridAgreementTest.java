@@ -244,7 +244,6 @@ class GridAgreementTest {
                 "throughline",
                 partitions,
                 3,
-                false,
                 new DatabaseConfig("throughline", new Credentials("throughline", new Secret("rows"))),
                 null,
                 shardConfigs,

@@ -60,7 +60,6 @@ class HazelcastSettingsTest {
             "throughline",
             271,
             5,
-            false,
             new DatabaseConfig("throughline", new Credentials("throughline", new Secret("s"))),
             null,
             List.of(new ShardConfig("shard-1", List.of(new HostAndPort("127.0.0.1", 1)))),

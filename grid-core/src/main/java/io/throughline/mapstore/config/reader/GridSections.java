@@ -34,7 +34,6 @@ final class GridSections {
         String grid = root.get(Keys.GRID);
         int partitions = root.get(Keys.PARTITIONS);
         int members = root.get(Keys.MEMBERS);
-        boolean strictLease = root.get(Keys.STRICT_LEASE);
         boolean resharding = root.get(Keys.RESHARDING);
         boolean managementCenterWrites = root.get(Keys.MANAGEMENT_CENTER_WRITES);
         Durability durability = root.get(Keys.DURABILITY);
@@ -61,7 +60,6 @@ final class GridSections {
                 grid,
                 partitions,
                 members,
-                strictLease,
                 database,
                 migration,
                 shards,

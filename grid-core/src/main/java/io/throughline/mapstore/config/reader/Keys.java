@@ -34,6 +34,7 @@ import io.throughline.mapstore.config.text.Forms;
 import io.throughline.tls.GridTls;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Declares every key of throughline.yaml with its type, default, bounds and meaning. The JSON schema, the Python client's keys and the
@@ -57,6 +58,9 @@ final class Keys {
     private static final Bounds<Duration> TIMEOUT =
             times("15s", "1s", "10m", "what is in flight when a primary is replaced is sent again for this long");
 
+    /** Earlier releases had these keys at the top of the file. They are accepted and ignored, as in the Python client. */
+    static final Set<String> RETIRED = Set.of("strict-lease");
+
     static final Block ROOT = new Block(
             "throughline.yaml",
             "What Throughline adds to a Hazelcast member: where the shards are, and which maps are written through to them.");
@@ -70,11 +74,6 @@ final class Keys {
             "members",
             new Bounds<>(3, 1, 100, "a majority of them has to hear each other before any of them serves"),
             "The intended size of the cluster. A member serves only while it is in contact with a majority."));
-    static final Flag STRICT_LEASE = ROOT.add(new Flag(
-            "strict-lease",
-            false,
-            "Whether writes to a lost member's partitions pause for one time to live (TTL), so that it [serves no old"
-                    + " values](limits.md#reads)."));
     static final Flag RESHARDING = ROOT.add(
             new Flag(
                     "resharding",

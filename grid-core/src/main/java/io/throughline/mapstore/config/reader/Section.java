@@ -292,7 +292,7 @@ final class Section {
     void refuseUnknownKeys() {
         List<String> known = declared.keys().stream().map(Key::name).toList();
         mapping.entries().forEach((name, node) -> {
-            if (!known.contains(name)) {
+            if (!known.contains(name) && !Keys.RETIRED.contains(pathOf(name))) {
                 String meant = KnownKeys.nearest(name, known)
                         .map(near -> "did you mean " + near + "? ")
                         .orElse("");

@@ -75,7 +75,6 @@ class GridConfigReaderTest {
                         "throughline",
                         271,
                         3,
-                        false,
                         new DatabaseConfig("throughline", new Credentials("throughline", new Secret("rows"))),
                         null,
                         List.of(new ShardConfig("shard-1", List.of(new HostAndPort("127.0.0.1", 15432)))),
@@ -110,7 +109,6 @@ class GridConfigReaderTest {
                 grid: orders
                 partitions: 31
                 members: 5
-                strict-lease: true
                 undeclared-maps: memory
                 database:
                   name: orders
@@ -139,7 +137,6 @@ class GridConfigReaderTest {
                         "orders",
                         31,
                         5,
-                        true,
                         new DatabaseConfig("orders", new Credentials("orders_app", new Secret("from the environment"))),
                         new MigrationConfig(new Credentials("orders_owner", new Secret("tables"))),
                         List.of(
@@ -259,8 +256,12 @@ class GridConfigReaderTest {
 
     @Test
     void true_may_be_in_capitals() {
-        assertThat(settings.read(SHORTEST + "strict-lease: TRUE\n").strictLease())
-                .isTrue();
+        assertThat(settings.read(SHORTEST + "resharding: TRUE\n").resharding()).isTrue();
+    }
+
+    @Test
+    void a_retired_key_is_ignored() {
+        assertThat(settings.read(SHORTEST + "strict-lease: true\n")).isEqualTo(settings.read(SHORTEST));
     }
 
     @Test
@@ -268,7 +269,7 @@ class GridConfigReaderTest {
         settings.refuses(
                 SHORTEST + "\u00A0\u00A0grid: a\n",
                 "line 9, <U+00A0><U+00A0>grid: unknown key; did you mean grid? known here: grid, partitions, members,"
-                        + " strict-lease, resharding, durability, database, migration, shards, connections, write, read, attempts, fallback, undeclared-maps,"
+                        + " resharding, durability, database, migration, shards, connections, write, read, attempts, fallback, undeclared-maps,"
                         + " whole-map-calls, entry-ttl, semantics, management-center-writes, maps, excluded-maps, console, speed-ups, allowed-packages, security");
     }
 
@@ -313,7 +314,7 @@ class GridConfigReaderTest {
                 SHORTEST + "connections: {poolSize: 4}\nfoo: 1\n",
                 "line 9, connections.poolSize: unknown key; did you mean pool-size? known here: tls,"
                         + " root-certificate, pool-size, connect-timeout, socket-timeout, start-timeout, channel-binding",
-                "line 10, foo: unknown key; known here: grid, partitions, members, strict-lease, resharding, durability, database,"
+                "line 10, foo: unknown key; known here: grid, partitions, members, resharding, durability, database,"
                         + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, whole-map-calls, entry-ttl, semantics, management-center-writes, maps, excluded-maps, console, speed-ups, allowed-packages, security");
     }
 
@@ -407,8 +408,8 @@ class GridConfigReaderTest {
     @Test
     void words_that_only_some_versions_of_yaml_take_for_true_are_refused() {
         settings.refuses(
-                SHORTEST + "strict-lease: yes\n",
-                "line 9, strict-lease: is yes where true or false is expected; the default is false");
+                SHORTEST + "resharding: yes\n",
+                "line 9, resharding: is yes where true or false is expected; the default is false");
     }
 
     @Test
