@@ -27,6 +27,7 @@ import io.throughline.mapstore.hazelcast.correction.record.NestedWrites;
 import io.throughline.mapstore.hazelcast.correction.transaction.TransactionMap;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.hook.LockNotes;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
@@ -73,6 +74,7 @@ final class GridOperations extends MapOperationProviders {
             boolean directHits)
             throws ReflectiveOperationException {
         StepFields.link();
+        LockNotes.link();
         Predicate<String> maps = grid.storedMaps();
         MapService service = engine.getService(MapService.SERVICE_NAME);
         hooks.maps()

@@ -31,6 +31,7 @@ import io.throughline.mapstore.feature.security.Security;
 import io.throughline.mapstore.feature.wholemap.StoredCalls;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.record.LockedRows;
 import io.throughline.mapstore.hazelcast.node.ClockDifference;
 import io.throughline.mapstore.hazelcast.node.PartitionGains;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
@@ -157,7 +158,10 @@ public final class MemberStores implements AutoCloseable {
                     core.queues().partitionGained(partition);
                     features.forEach(feature -> feature.beforeServing(partition));
                 },
-                partition -> features.forEach(feature -> feature.afterPromotion(partition)));
+                partition -> {
+                    LockedRows.afterPromotion(member.engine(), partition);
+                    features.forEach(feature -> feature.afterPromotion(partition));
+                });
         shards.open();
         purge.start();
         features.forEach(Feature::start);

@@ -22,6 +22,7 @@ import io.throughline.mapstore.hazelcast.entries.CopyExpiry;
 import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.EndingValue;
+import io.throughline.mapstore.hazelcast.shared.HeldRow;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
@@ -91,6 +92,8 @@ public final class GridMapStore
 
     @SuppressWarnings("ThreadLocalUsage") // A processor's calls on another map must not see it.
     private final ThreadLocal<@Nullable Premise> premise = new ThreadLocal<>();
+
+    private final HeldRows held = new HeldRows();
 
     private volatile @Nullable MapWiring map;
     private volatile @Nullable RefusedException undeclared;
@@ -359,10 +362,9 @@ public final class GridMapStore
                 map.features().forEach(feature -> feature.check(verb, row, value));
             }
             ColumnValue column = value == null ? null : row.check(value);
-            return new PendingWrite(
-                    new RowWrite(
-                            row, column, attempt, map.expiryOf(timed), attempt == null ? expected : Fingerprint.ANY),
-                    map.writeTimeout());
+            RowWrite write = new RowWrite(
+                    row, column, attempt, map.expiryOf(timed), attempt == null ? expected : Fingerprint.ANY);
+            return new PendingWrite(held.guard(key, write), map.writeTimeout());
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         }
@@ -408,11 +410,13 @@ public final class GridMapStore
     private @Nullable Object await(PendingWrite write, Object key, @Nullable Set<Object> changed) {
         try {
             map().lanesOf(write.partition()).await(write);
+            held.written(key, write);
             if (write.wasLookedUp()) {
                 map().evict(key);
             }
             return readsBack() && !write.row().deletes() ? MapWiring.readBack(write) : null;
         } catch (ThroughlineException e) {
+            held.failed(key, write, e);
             if (changed != null && e.code() == ErrorCode.ROW_CHANGED) {
                 changed.add(key);
                 return null;
@@ -443,6 +447,11 @@ public final class GridMapStore
             boolean written = premise.get() == null;
             premise.set(sameKey && written ? null : outer);
         }
+    }
+
+    @Override
+    public Map<Object, HeldRow> heldRows() {
+        return held.byKey();
     }
 
     private @Nullable ReadRow premiseOf(Object key) {

@@ -95,6 +95,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Runs a call on this thread. Its loads of the key find this row, and its first write of the key depends on the row. */
         <T extends @Nullable Object> T decideOn(Object key, ReadRow row, Supplier<T> call);
 
+        /** Returns the rows for whose lock's holder an operation is running, by their keys. Writes of those keys depend on them. */
+        Map<Object, HeldRow> heldRows();
+
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
         Serialized open(Serialized value);
 

@@ -144,7 +144,7 @@ public final class GatheredWrites {
         operation.beforeRun();
         State state = operation.createState();
         UtilSteps.getPartitionOperationRunner(state).ensureNodeAndClusterHealth(operation);
-        return operation.shouldWait()
+        return records.isLocked(call.key())
                         || records.holdsBack(state)
                         || !InputCheck.hasOwnTypes(call.key(), call.value(), state)
                 ? null

@@ -51,12 +51,19 @@ public final class HitOperation extends ReadonlyKeyBasedMapOperation implements 
 
     @Override
     public CallStatus call() throws Exception {
-        if (shouldWait()) {
+        boolean locked = recordStore.isLocked(dataKey);
+        if (locked && shouldWait()) {
             return CallStatus.WAIT;
         }
         Record<?> record = recordStore.getRecordOrNull(dataKey, false);
         counts.count(name, record != null);
-        if (!direct || record == null || record.getValue() == null || !QueuedWrites.noneFor(recordStore, dataKey)) {
+        // The read of a lock's holder must be noted, which takes steps.
+        boolean ofHolder = locked && recordStore.isLockedBy(dataKey, getCallerUuid(), getThreadId());
+        if (!direct
+                || ofHolder
+                || record == null
+                || record.getValue() == null
+                || !QueuedWrites.noneFor(recordStore, dataKey)) {
             return super.call();
         }
         mapStoreOffloadEnabled = false; // what comes after an answer is done here, not by a step

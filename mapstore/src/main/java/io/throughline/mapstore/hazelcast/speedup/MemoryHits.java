@@ -99,14 +99,14 @@ public final class MemoryHits {
 
     /**
      * An expired entry is left to the operation, because its eviction may call the partition's backups. So is a value that memory holds as
-     * an object, because serializing it runs the application's code.
+     * an object, because serializing it runs the application's code, and a locked key, because its holder's read must be noted.
      */
     private @Nullable Record<?> find(GridRecordStore records, Data key, long now) {
         Record<?> record = records.getRecord(key);
         boolean hit = record != null
                 && record.getValue() instanceof Data
                 && !records.isExpired(key, now, false)
-                && !records.isTransactionallyLocked(key)
+                && !records.isLocked(key)
                 && (passesQueue
                         ? QueuedWrites.noneFor(records, key)
                         : records.getOffloadedOperations().isEmpty());

@@ -56,7 +56,8 @@ final class Corrections {
         if (refusal != null) {
             return refusal;
         }
-        Step<?> routed = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
+        Step<?> routed =
+                records.lockedRows().before(route == null ? hazelcasts : RoutedStep.of(hazelcasts, route), state);
         Runnable wait = records.waitOf(state);
         Step<?> first = wait == null ? routed : RoutedStep.waiting(wait, () -> routed);
         // An operation without steps of its own, such as evict, never reaches the store.

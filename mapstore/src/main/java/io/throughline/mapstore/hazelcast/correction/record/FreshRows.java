@@ -16,6 +16,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ final class FreshRows implements RoutedStep.Route {
 
     private final State state;
     private final StoreArguments arguments;
+    private final Set<Data> dropped = new HashSet<>();
     private Map<Object, ReadRow> rows = Map.of();
 
     FreshRows(State state) {
@@ -51,6 +53,7 @@ final class FreshRows implements RoutedStep.Route {
 
     /** Does the same for one key, on the partition thread. */
     ReadRow loadAtOnce(Data key) {
+        GridRecordStore.of(state).beforeNestedCall(key);
         rows = arguments.store().read(List.of(arguments.key(key)));
         dropIfOutdated(key);
         return Objects.requireNonNull(rows.get(arguments.key(key)));
@@ -88,6 +91,23 @@ final class FreshRows implements RoutedStep.Route {
         Record<?> record = store.getRecord(key);
         if (record == null ? has(key) : !holds(key, arguments.service().toData(record.getValue()))) {
             store.dropOutdated(key);
+            if (record != null) {
+                dropped.add(key);
+            }
+        }
+    }
+
+    /** Tells whether memory had another value than the row. */
+    boolean hasDropped(Data key) {
+        return dropped.contains(key);
+    }
+
+    /** Brings a row into memory, unless it is there. */
+    void keep(Data key) {
+        GridRecordStore store = GridRecordStore.of(state);
+        BiTuple<Object, Long> row = loaded(key);
+        if (row != null && store.getRecordOrNull(key, false) == null) {
+            store.onLoadRecord(key, row, false, state.getCallerAddress(), state.getNow());
         }
     }
 

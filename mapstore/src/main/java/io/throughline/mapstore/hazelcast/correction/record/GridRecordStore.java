@@ -96,6 +96,7 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
     private Consumer<Data> onWrite = key -> {};
+    private boolean runsProcessors;
 
     protected GridRecordStore(MapPartition place) {
         super(
@@ -208,8 +209,15 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     public @Nullable Object get(Data key, boolean backup, Address caller, boolean touch) {
         if (!backup) {
             checkInService();
+            Overtaking.beforeRead(this, key);
         }
         return super.get(key, backup, caller, touch);
+    }
+
+    @Override
+    public boolean containsKey(Data key, Address caller) {
+        Overtaking.beforeRead(this, key);
+        return super.containsKey(key, caller);
     }
 
     /** A query of memory comes here. */
@@ -231,15 +239,49 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     /** Runs entry processors, and collects the keys that they write through calls on this map. */
     public void collectWrites(Set<Data> keys, Runnable processors) {
         Consumer<Data> outer = onWrite;
+        boolean ranProcessors = runsProcessors;
         onWrite = keys::add;
+        runsProcessors = true;
         try {
             processors.run();
         } finally {
             onWrite = outer;
+            runsProcessors = ranProcessors;
         }
     }
 
-    /** Only a call without steps comes here, or to the next four methods. */
+    /** Called before a call without steps loads or stores. A processor of this map has the turn itself, so its calls overtake nothing. */
+    void beforeNestedCall(Data key) {
+        if (!runsProcessors) {
+            Overtaking.beforeShard(this, key);
+        }
+    }
+
+    /** Only a call without steps comes here, or to the next eight methods. */
+    @Override
+    public @Nullable Object set(Data key, Object value, long ttl, long maxIdle) {
+        beforeNestedCall(key);
+        return super.set(key, value, ttl, maxIdle);
+    }
+
+    @Override
+    public @Nullable Object put(Data key, Object value, long ttl, long maxIdle) {
+        beforeNestedCall(key);
+        return super.put(key, value, ttl, maxIdle);
+    }
+
+    @Override
+    public boolean delete(Data key, CallerProvenance provenance) {
+        beforeNestedCall(key);
+        return super.delete(key, provenance);
+    }
+
+    @Override
+    public @Nullable Object remove(Data key, CallerProvenance provenance) {
+        beforeNestedCall(key);
+        return super.remove(key, provenance);
+    }
+
     @Override
     public @Nullable Object putIfAbsent(Data key, Object value, long ttl, long maxIdle, Address caller) {
         return NestedWrites.decide(this, key, () -> super.putIfAbsent(key, value, ttl, maxIdle, caller));
@@ -345,9 +387,9 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     /** Returns what a call must wait for before its first step, away from the partition thread. */
     protected abstract @Nullable Runnable waitOf(State call);
 
-    /** Tells whether this call has to wait, so that no {@link Shortcut} may store for it. */
+    /** Tells whether this call has to wait or is queued for a lock's holder, so that no {@link Shortcut} may store for it. */
     public boolean holdsBack(State call) {
-        return waitOf(call) != null;
+        return lockedRows().isOfHolder(call.getOperation()) || waitOf(call) != null;
     }
 
     /** Tells whether a read has moved the end of a key's row, and the shard has not stored that yet. */
@@ -410,6 +452,19 @@ public abstract class GridRecordStore extends DefaultRecordStore {
         return queue().locks();
     }
 
+    LockedRows lockedRows() {
+        return queue().lockedRows();
+    }
+
+    /** A lock tells its map that it is about to be taken only by asking this (5.7.0, {@code MapService.onBeforeLock}). */
+    @Override
+    public boolean isTieredStorageEnabled() {
+        if (mapContainer.hasInvalidationListener() && !StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            LockedRows.readForNearCaches(this);
+        }
+        return super.isTieredStorageEnabled();
+    }
+
     public boolean hasInterceptors() {
         return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
     }
@@ -442,12 +497,13 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     }
 
     /**
-     * A read-only entry processor skips the queue if this is true. It must not pass a write of its key, nor find the entry expired a
+     * A read-only entry processor skips the queue if this is true. It must not pass a lock or a write of its key, nor find the entry expired a
      * moment later, as it would then load on the partition thread.
      */
     @Override
     public boolean existInMemory(Data key) {
         return super.existInMemory(key)
+                && !isLocked(key)
                 && !isExpired(key, getNow() + SURELY_THERE_MILLIS, false)
                 && QueuedWrites.noneFor(this, key);
     }
@@ -494,7 +550,11 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     /** A backup never loads: it would hold up its partition thread, and read a row that may be newer than the owner's change. */
     @Override
     public @Nullable Record loadRecordOrNull(Data key, boolean backup, Address caller, long now) {
-        return backup ? null : super.loadRecordOrNull(key, false, caller, now);
+        if (backup) {
+            return null;
+        }
+        beforeNestedCall(key);
+        return super.loadRecordOrNull(key, false, caller, now);
     }
 
     /**
@@ -631,11 +691,14 @@ public abstract class GridRecordStore extends DefaultRecordStore {
         lockStore.getLockedKeys().forEach(key -> evictIfExpired(key, now, backup));
     }
 
-    /** Hazelcast checks neither the expiry nor the split-brain protection for {@code read-backup-data}. After null, it asks the owner. */
+    /**
+     * Hazelcast checks neither the expiry nor the split-brain protection for {@code read-backup-data}. After null, it asks the owner,
+     * which must see what a lock's holder reads.
+     */
     @Override
     public @Nullable Data readBackupData(Data key) {
         boolean leased = MemberLease.of(mapServiceContext.getNodeEngine()).isHeld();
-        return !leased || isExpired(key, getNow(), false) ? null : super.readBackupData(key);
+        return !leased || isLocked(key) || isExpired(key, getNow(), false) ? null : super.readBackupData(key);
     }
 
     /** An operation asks this when it arrives, and otherwise waits for the key's lock. */

@@ -37,6 +37,13 @@ public abstract class LocalOperation extends MapOperation implements MutatingOpe
         return answer;
     }
 
+    /** Joins the queue before the partition's thread, which must be the caller, takes its next task. Nobody hears of a failure. */
+    final void enterQueue(NodeEngine engine, int partition) {
+        address(engine, partition);
+        setOperationResponseHandler((answered, response) -> {});
+        engine.getOperationService().run(this);
+    }
+
     protected final void address(NodeEngine engine, int partition) {
         setNodeEngine(engine)
                 .setPartitionId(partition)

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue in which the operations of one map and partition wait for each other. It tells {@link TransactionLocks} when an operation
- * arrives and when it has ended, whether with an answer or an error. Only the partition thread uses it.
+ * The queue in which the operations of one map and partition wait for each other. It tells {@link TransactionLocks} and {@link LockedRows}
+ * when an operation arrives and when it has ended, whether with an answer or an error. Only the partition thread uses it.
  */
 final class OperationQueue extends AbstractSet<MapOperation> {
 
@@ -23,6 +23,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
 
     private final Set<MapOperation> operations;
     private final TransactionLocks locks;
+    private final LockedRows lockedRows = new LockedRows();
     private final AtomicInteger gains;
     private final RunningWrites writes;
     private int knownGains;
@@ -54,6 +55,10 @@ final class OperationQueue extends AbstractSet<MapOperation> {
 
     TransactionLocks locks() {
         return locks;
+    }
+
+    LockedRows lockedRows() {
+        return lockedRows;
     }
 
     /**
@@ -156,6 +161,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
                 writes.arrived();
             }
             advanceChangeStamp();
+            lockedRows.arrived(operation);
             locks.arrived(operation);
         }
         return added;
@@ -171,6 +177,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
             return false;
         }
         try {
+            lockedRows.ended(operation);
             locks.ended(operation);
         } finally {
             operations.remove(operation);

@@ -32,7 +32,8 @@
  * </ul>
  *
  * <p>{@code RowDecides} puts a condition on the store of each operation that depends on a value, and loads the row where memory will
- * not do ({@code RowDecidesTest}).
+ * not do. {@code LockedRows} does so for the writes of a lock's holder. {@code Overtaking} keeps memory right when a processor's call
+ * passes another map's queue ({@code RowDecidesTest}).
  *
  * <h2>Reads and memory</h2>
  *

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -39,6 +40,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -52,6 +54,7 @@ import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -578,6 +581,202 @@ class RowDecidesTest {
         if (failure != null) { // On a busy machine, the interruption may miss the step.
             assertThat(failure).hasMessageContainingAll("[UNKNOWN PARTITION_MOVED]", "to see what became of it");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("gate")
+    void a_locks_holder_overwrites_no_write_that_it_has_not_read(Kind kind) throws Exception {
+        for (HazelcastInstance holder : List.of(client, grid.member(0), grid.member(1))) {
+            withZeros(kind);
+            IMap<String, Object> map = holder.getMap(kind.map());
+            shop.execute(add(kind, 1));
+            map.lock(key);
+            assertThat(number(map.get(key))).as("although memory has 0").isEqualTo(1);
+            map.set(key, kind.value(key, 2));
+            map.putAll(Map.of(key, kind.value(key, 3)));
+            map.executeOnKey(key, new AddOne(kind));
+            map.delete(key);
+            map.put(key, kind.value(key, 5));
+
+            shop.execute(add(kind, 100));
+            assertChanged(() -> map.set(key, kind.value(key, 6)));
+            assertChanged(() -> map.set(key, kind.value(key, 6)));
+            map.set(key, kind.plusOne(key, map.get(key)));
+            map.unlock(key);
+
+            assertThat(row(kind, key)).containsExactly("106");
+        }
+    }
+
+    @Test
+    @Tag("gate")
+    void each_read_of_a_holder_guards_each_of_its_writes() {
+        Kind kind = Kind.KV;
+        IMap<String, Object> map = withZeros(kind);
+        List<Runnable> reads = List.of(
+                () -> map.get(key),
+                () -> map.getAll(Set.of(key, near)),
+                () -> map.containsKey(key),
+                () -> map.getEntryView(key),
+                () -> map.putIfAbsent(key, "7"),
+                () -> map.executeOnKey(key, Map.Entry::getValue));
+        List<Runnable> writes = List.of(
+                () -> map.put(key, "7"),
+                () -> map.setAll(Map.of(key, "7")),
+                () -> map.replace(key, "7"),
+                () -> map.delete(key),
+                () -> map.remove(key));
+        for (Runnable read : reads) {
+            for (Runnable write : writes) {
+                map.lock(key);
+                read.run();
+                shop.execute(add(kind, 1));
+                assertChanged(write::run);
+                map.unlock(key);
+            }
+        }
+        assertThat(row(kind, key)).containsExactly("" + reads.size() * writes.size());
+    }
+
+    @Test
+    void a_holders_write_that_depends_on_no_earlier_read_is_stored() {
+        Kind kind = Kind.KV;
+        IMap<String, Object> map = withZeros(kind);
+        map.lock(key);
+        map.get(key);
+        shop.execute(add(kind, 1));
+        assertThat(map.replace(key, "1", "2")).isTrue();
+        map.unlock(key);
+
+        map.lock(key);
+        shop.execute(add(kind, 1));
+        map.set(key, "7");
+        map.unlock(key);
+
+        assertThat(row(kind, key)).containsExactly("7");
+    }
+
+    @Test
+    @Tag("gate")
+    void a_holders_writes_keep_their_condition_when_they_wait_behind_others_until_after_its_unlock() throws Exception {
+        Kind kind = Kind.KV;
+        IMap<String, Object> map = withZeros(kind);
+        map.lock(key);
+        map.get(key);
+        shop.execute(add(kind, 1));
+        List<Future<?>> writes;
+        try (Connection other = shop.begin("UPDATE kv.entries SET value = value WHERE key = '" + near + "'")) {
+            writes = Stream.of(near, key, key)
+                    .<Future<?>>map(each -> map.setAsync(each, "7").toCompletableFuture())
+                    .toList();
+            map.unlock(key);
+            other.commit();
+        }
+
+        writes.get(0).get();
+        assertChanged(writes.get(1)::get);
+        assertChanged(writes.get(2)::get);
+        assertThat(row(kind, key)).containsExactly("1");
+    }
+
+    @Test
+    @Tag("gate")
+    void a_holder_that_reads_from_its_near_cache_overwrites_nothing() {
+        Kind kind = Kind.ROWS;
+        withZeros(kind);
+        HazelcastInstance caching = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("rows")));
+        try {
+            IMap<String, Object> map = caching.getMap(kind.map());
+            map.get(key);
+            shop.execute(add(kind, 1));
+            map.lock(key);
+            assertChanged(() -> map.set(key, kind.value(key, 7)));
+            map.unlock(key);
+
+            map.lock(key);
+            map.set(key, kind.value(key, 2));
+            shop.execute(add(kind, 1));
+            assertChanged(() -> map.set(key, kind.value(key, 7)));
+            map.unlock(key);
+        } finally {
+            caching.shutdown();
+        }
+        assertThat(row(kind, key)).containsExactly("3");
+    }
+
+    @Test
+    void what_a_holder_has_read_moves_with_its_partition_and_must_be_read_again_after_the_owner_is_lost() {
+        IMap<String, Object> map = grid.member(0).getMap("kv");
+        HazelcastInstance leaving = grid.join();
+        grid.awaitSafe();
+        key = grid.keysOf(leaving, "moves").get(0);
+        near = Partitions.neighbourOf(client, key);
+        withZeros(Kind.KV);
+        Stream.of(key, near).forEach(map::lock);
+        map.getAll(Set.of(key, near));
+        grid.shutDown(leaving);
+        Stream.of("shard-1", "shard-2").forEach(shard -> grid.database().execute(shard, add(Kind.KV, 1)));
+
+        map.set(near, "7");
+        assertThatThrownBy(() -> map.set(key, "7")).hasMessageContaining("ROW_CHANGED]");
+        assertThat(Partitions.rows(grid.database(), key)).containsExactly("1");
+
+        HazelcastInstance dying = grid.join();
+        grid.awaitSafe();
+        key = grid.keysOf(dying, "dies").get(0);
+        map.lock(key);
+        map.get(key);
+        grid.kill(dying);
+
+        assertChanged(() -> map.set(key, "7"));
+        map.get(key);
+        map.set(key, "8");
+        assertThat(Partitions.rows(grid.database(), key)).containsExactly("8");
+        grid.awaitSafe();
+    }
+
+    private static void assertChanged(ThrowingCallable write) {
+        assertThatThrownBy(write).hasMessageContaining("[REFUSED ROW_CHANGED]");
+    }
+
+    /** The set commits while the processor holds the partition's thread, so it reaches memory after the processor's later write. */
+    @ParameterizedTest
+    @EnumSource(names = {"KV", "PLAIN", "KEPT"})
+    @Tag("gate")
+    void a_processors_write_to_another_map_is_not_hidden_by_a_set_that_it_overtakes(Kind kind) throws Exception {
+        IMap<String, Object> map = withZeros(kind);
+        HazelcastInstance owner = grid.ownersOf(key).get(0);
+        IMap<String, Object> inside = owner.getMap(kind.map());
+        CompletableFuture<Void> running = new CompletableFuture<>();
+        CompletableFuture<Void> committed = new CompletableFuture<>();
+        CompletableFuture<?> set;
+        CompletableFuture<Object> processor;
+        try (Connection other = shop.begin(add(kind, 0))) {
+            double before = retries();
+            set = map.setAsync(key, "1").toCompletableFuture();
+            await().pollInterval(Duration.ofMillis(10)).until(() -> retries() > before);
+            processor = owner.<String, Object>getMap("texts")
+                    .submitToKey(key, entry -> {
+                        running.complete(null);
+                        committed.join();
+                        inside.set(key, "2");
+                        return null;
+                    })
+                    .toCompletableFuture();
+            running.get();
+            other.commit();
+            await().pollInterval(Duration.ofMillis(10))
+                    .until(() -> row(kind, key).contains("1"));
+        } finally {
+            committed.complete(null);
+        }
+        set.get();
+        processor.get();
+
+        assertThat(map.get(key)).isEqualTo("2");
+        await().atMost(Duration.ofSeconds(2))
+                .until(() -> grid.members().stream().noneMatch(member -> "1".equals(Partitions.inMemory(member, key))));
     }
 
     @Test
