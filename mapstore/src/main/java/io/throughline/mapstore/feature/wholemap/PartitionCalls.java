@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.client.impl.operations.OperationFactoryWrapper;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.MessageTaskFactory;
+import com.hazelcast.client.impl.protocol.codec.MapReplaceAllCodec;
 import com.hazelcast.client.impl.protocol.task.AbstractMessageTask;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapClearMessageTask;
@@ -151,13 +152,16 @@ final class PartitionCalls implements ClientMessages.Link {
                 }
             };
         }
-        if (task instanceof MapReplaceAllMessageTask) {
-            return new MapReplaceAllMessageTask(message, engine.getNode(), connection) {
-                @Override
-                protected Throwable peelIfNeeded(Throwable failure) {
-                    return ofOnePartition(super.peelIfNeeded(failure));
-                }
-            };
+        if (message.getMessageType() == MapReplaceAllCodec.REQUEST_MESSAGE_TYPE) {
+            MessageTask replacing = task instanceof MapReplaceAllMessageTask
+                    ? new MapReplaceAllMessageTask(message, engine.getNode(), connection) {
+                        @Override
+                        protected Throwable peelIfNeeded(Throwable failure) {
+                            return ofOnePartition(super.peelIfNeeded(failure));
+                        }
+                    }
+                    : task;
+            return new ReplaceAllTask(message, engine.getNode(), connection, replacing, writable);
         }
         if (MERGED_BY_MEMBER.contains(task.getClass()) && task instanceof AbstractMessageTask<?> merging) {
             CallHooks.sendThrough(

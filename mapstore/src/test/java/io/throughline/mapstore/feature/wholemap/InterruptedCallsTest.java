@@ -1,22 +1,29 @@
 package io.throughline.mapstore.feature.wholemap;
 
 import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.fixture.AppendX;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.FaultProxy;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import java.io.Serializable;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +111,47 @@ class InterruptedCallsTest {
             assertThat(grid.kv().size()).isEqualTo(ROWS + 1);
         } finally {
             replay.accept("resume");
+        }
+    }
+
+    private record AddX() implements BiFunction<String, String, String>, Serializable {
+        @Override
+        public String apply(String key, String value) {
+            return value + "x";
+        }
+    }
+
+    @Test
+    void a_replace_all_that_its_client_sends_again_fails_instead_of_running_twice(GridDatabase database)
+            throws Exception {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> STORED + yaml);
+                FaultProxy proxy = FaultProxy.to(
+                        () -> grid.member(0).getCluster().getLocalMember().getSocketAddress())) {
+            HazelcastInstance client = grid.newClient(config -> {
+                config.setProperty("hazelcast.client.shuffle.member.list", "false");
+                config.getNetworkConfig().addAddress(proxy.address());
+                config.getNetworkConfig().getClusterRoutingConfig().setRoutingMode(RoutingMode.SINGLE_MEMBER);
+            });
+            try {
+                IMap<String, String> map = client.getMap("kv");
+                map.set("key", "v");
+                map.replaceAll(new AddX());
+                map.replaceAll(new AddX());
+                assertThat(map.get("key")).isEqualTo("vxx");
+
+                CompletableFuture<Runnable> cut = proxy.loseAnswerTo("AddX");
+                Future<?> call = Partitions.inBackground(() -> {
+                    map.replaceAll(new AddX());
+                    return true;
+                });
+                await().until(() -> grid.kv().get("key").equals("vxxx"));
+                resultOf(cut).run();
+
+                assertThatThrownBy(call::get).hasMessageContainingAll("[UNKNOWN CALL_INCOMPLETE]", "replaceAll");
+                assertThat(map.get("key")).isEqualTo("vxxx");
+            } finally {
+                client.shutdown();
+            }
         }
     }
 
