@@ -103,8 +103,8 @@ final class Recorder {
             // The outcome is unknown if the partition has just moved, or if an earlier try got no answer.
             return error.contains("DATABASE_REFUSED");
         }
-        // Locks do not keep a resilient client's direct write out, so a key that a transaction has read can change.
-        if (operation.call().commits()
+        // Locks do not keep a resilient client's direct write out, so a key that a holder has read can change.
+        if (operation.call().locks()
                 && operation.action() instanceof Action.Swap
                 && error.contains(ErrorCode.ROW_CHANGED.name())) {
             return true;

@@ -63,7 +63,7 @@ final class Obligations {
     }
 
     private long lagOf(Operation operation) {
-        if (!isAnsweredFromMemory(operation)) {
+        if (!isAnsweredFromMemory(operation) || isGuardedByLock(operation)) {
             return 0;
         }
         // A write reaches the backups after the owner shows it, and before it is acknowledged.
@@ -73,7 +73,14 @@ final class Obligations {
                 : direct.lagOf(operation);
     }
 
-    /** Memory answers a get, also under a lock, and gives a put its old value. The row decides all other calls. */
+    /** The row decides a holder's write, unless its lock is lost or its read has not reached the owner. */
+    private boolean isGuardedByLock(Operation operation) {
+        return operation.call().locks()
+                && !circumstances.mayLoseLock(operation)
+                && !NearCachedReads.includes(operation, circumstances);
+    }
+
+    /** Memory answers a get, and gives a put its old value. The row decides all other calls. */
     static boolean isAnsweredFromMemory(Operation operation) {
         boolean reads = operation.action() instanceof Action.Get || operation.action() instanceof Action.Swap;
         return reads && !operation.call().isDecidedByRow();

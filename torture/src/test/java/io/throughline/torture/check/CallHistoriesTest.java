@@ -21,6 +21,12 @@ final class CallHistoriesTest {
         assertThat(verdict(history.formatted("moved lost"))).isEqualTo(Verdict.GOOD);
     }
 
+    @Test
+    void a_lock_holder_may_not_overwrite_a_direct_write_that_it_has_not_read() {
+        assertThat(verdict("p1 put a 0..10; r2 put b 20..30 direct; p1 locked a c 100..110"))
+                .isEqualTo(Verdict.VIOLATED);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories that keep every promise. */
 final class GoodHistoriesTest {
@@ -137,10 +135,9 @@ final class GoodHistoriesTest {
              """);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"swap a c", "locked a c"})
-    void a_put_and_a_get_under_a_lock_may_return_what_a_fallback_has_replaced(String call) {
-        good("p1 put a 0..10; r2 put b 20..30 direct; p1 %s 100..110; p1 get c 200..210".formatted(call));
+    @Test
+    void a_put_may_return_what_a_fallback_has_replaced() {
+        good("p1 put a 0..10; r2 put b 20..30 direct; p1 swap a c 100..110; p1 get c 200..210");
     }
 
     @Test
