@@ -315,7 +315,7 @@ class ChangeFeedTest {
     @Test
     void no_entry_outlasts_its_feed_by_more_than_the_time_to_live() throws SQLException {
         IMap<Integer, HazelcastJsonValue> parents = withKeptRow("parents", 4);
-        CachedCopies.setLasting(parents, 6, row(6, "old"));
+        parents.set(6, row(6, "old"));
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
             long stopped = System.currentTimeMillis();
@@ -400,7 +400,7 @@ class ChangeFeedTest {
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
             await().until(() -> {
-                CachedCopies.setLasting(watched, key, "old");
+                watched.set(key, "old");
                 return endOf(watched, key) > 0;
             });
             shop.execute(ChangeNotes.OF_MEMBER + "; UPDATE watched.entries SET value = 'new'");
