@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The client's Near Caches have no time to live here, and Hazelcast's own batches of invalidations leave once an hour. A copy therefore
+ * The client's Near Caches have no time to live here, although it declares one, and Hazelcast's own batches of invalidations leave once an hour. A copy therefore
  * ends only if a member has sent its invalidation at once.
  */
 @ExtendWith(SharedShards.class)

@@ -37,6 +37,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictor;
+import io.throughline.mapstore.internal.NearCacheRules;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -134,6 +135,7 @@ class CombiningWithFeaturesTest {
         config = Throughline.of(member).orElseThrow().config();
         // Reconciliation would make up for a missing invalidation after a minute.
         client = grid.newClient(settings -> settings.addNearCacheConfig(new NearCacheConfig("app-watched"))
+                .addLabel(NearCacheRules.label("app-watched"))
                 .setProperty("hazelcast.invalidation.reconciliation.interval.seconds", "0"));
     }
 

@@ -29,6 +29,7 @@ import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.internal.NearCacheRules;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -88,7 +89,8 @@ class EntryTtlTest {
                         .setBackupCount(2)
                         .setReadBackupData(true)));
         grid.awaitSafe();
-        client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("carts-heard")));
+        client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("carts-heard"))
+                .addLabel(NearCacheRules.label("carts-heard")));
         codes = client.getMap("codes");
     }
 

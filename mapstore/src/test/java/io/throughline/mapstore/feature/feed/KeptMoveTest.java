@@ -14,6 +14,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
+import io.throughline.mapstore.internal.NearCacheRules;
 import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -66,7 +67,8 @@ class KeptMoveTest {
     @Test
     void a_change_on_the_receiver_reaches_a_near_cache_and_the_entry_is_kept_again() throws Exception {
         String key = keptOn("shard-2");
-        HazelcastInstance client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("words")));
+        HazelcastInstance client = grid.newClient(config ->
+                config.addNearCacheConfig(new NearCacheConfig("words")).addLabel(NearCacheRules.label("words")));
         try {
             IMap<String, String> near = client.getMap("words");
             assertThat(near.get(key)).isEqualTo("old");

@@ -5,6 +5,7 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
@@ -13,6 +14,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -134,16 +136,26 @@ class EarlyLoadsTest {
         String key = grid.keyOn(grid.member(0), SHARD);
         kv.set(key, "v");
         kv.evict(key);
+        String ofClient = grid.keysOn(grid.member(0), SHARD, "of-client-", 2).stream()
+                .filter(other -> Partitions.of(grid.member(0), other) != Partitions.of(grid.member(0), key))
+                .findAny()
+                .orElseThrow();
+        HazelcastInstance client = grid.newClient();
         try (Connection other = grid.database().connect(SHARD);
                 Statement lock = other.createStatement()) {
+            IMap<String, String> remote = client.getMap("kv");
+            remote.get(ofClient);
             other.setAutoCommit(false);
             lock.execute("LOCK TABLE kv.entries");
 
-            assertThat(kv.getAsync(key))
-                    .failsWithin(PATIENCE)
-                    .withThrowableThat()
-                    .withMessageContaining("[REFUSED SHARD_UNAVAILABLE]")
-                    .withMessageContaining("read.timeout");
+            assertThat(List.of(kv.getAsync(key), remote.getAsync(ofClient)))
+                    .allSatisfy(get -> assertThat(get)
+                            .failsWithin(PATIENCE)
+                            .withThrowableThat()
+                            .withMessageContaining("[REFUSED SHARD_UNAVAILABLE]")
+                            .withMessageContaining("read.timeout"));
+        } finally {
+            client.shutdown();
         }
         assertThat(kv.get(key)).isEqualTo("v");
     }
