@@ -19,6 +19,7 @@ from hazelcast.core import HazelcastJsonValue
 from hazelcast.future import Future
 from hazelcast.proxy.map import BlockingMap, Map
 from patience import PATIENCE
+from shards import Shards
 from test_compact import Customer, CustomerSerializer
 from throughline import (
     Reading,
@@ -455,3 +456,21 @@ def test_a_time_to_live_above_the_overlay_is_refused(connect: Connect):
 def test_a_pattern_is_refused(connect: Connect):
     with pytest.raises(SettingsError, match=r"'orders-\*'.*Name each map"):
         connect("orders-*")
+
+
+def test_a_stock_near_cache_without_a_time_to_live_sees_an_insert(grid: GridUnderTest, shards: Shards, key: str):
+    client = HazelcastClient(cluster_name="throughline", cluster_members=grid.members, near_caches={"kv": {}})
+    try:
+        kv = client.get_map("kv").blocking()
+        assert kv.get(key) is None
+        with grid.connect(shards.owner(key)) as sql:
+            sql.execute(
+                "INSERT INTO kv.entries (key, partition, value, written_at) VALUES (%s, %s, 'by SQL', now())",
+                [key, shards.partition(key)],
+            )
+        deadline = time.monotonic() + PATIENCE
+        while kv.get(key) != "by SQL":
+            assert time.monotonic() < deadline, "the Near Cache still remembers the key as absent"
+            time.sleep(0.1)
+    finally:
+        client.shutdown()
