@@ -6,6 +6,8 @@ BEGIN
     IF EXISTS (SELECT FROM pg_attribute WHERE attrelid = '"${schema}".entries'::regclass AND attname = 'expires_at') THEN
         RETURN;
     END IF;
+    -- Reads and writes queue up behind a statement that waits for its lock.
+    SET LOCAL lock_timeout = '2s';
     ALTER TABLE "${schema}".entries
         ADD COLUMN expires_at timestamptz, -- null: the entry is permanent
         -- A member or client that runs with entry-ttl: memory would leave the old end on a new value, which would then be lost.
@@ -15,6 +17,9 @@ BEGIN
             OR current_setting('throughline.may_write', true) IS DISTINCT FROM 'true'
             OR current_setting('throughline.entry_ttl', true) IS NOT DISTINCT FROM '"${schema}".entries') NOT VALID;
     -- The purge finds expired rows here. Permanent rows are not in the index.
-    CREATE INDEX entries_expires_at ON "${schema}".entries (expires_at) WHERE expires_at IS NOT NULL;
+    -- A large table must not stay locked while it is read, so the migration builds its index afterwards.
+    IF pg_relation_size('"${schema}".entries') <= 1024 * 1024 THEN
+        CREATE INDEX entries_expires_at ON "${schema}".entries (expires_at) WHERE expires_at IS NOT NULL;
+    END IF;
 END
 $$;

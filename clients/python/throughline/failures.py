@@ -176,7 +176,7 @@ class Patience:
     ) -> Union[RefusedError, UnknownOutcomeError]:
         return self._failed(
             may_be_stored,
-            "DATABASE_REFUSED",
+            "EXPIRY_UNSUPPORTED" if failure.sqlstate == _NO_EXPIRY_YET else "DATABASE_REFUSED",
             f"PostgreSQL refused it with SQLState {failure.sqlstate}: {_first_line(failure)}",
             _way_out_of_refusal(str(failure.sqlstate)),
         )
@@ -243,7 +243,13 @@ class Patience:
         return self.operation.refused(code, what, way_out)
 
 
+# sql/expiry/wait_for_members.sql raises it.
+_NO_EXPIRY_YET = "TL004"
+
+
 def _way_out_of_refusal(state: str) -> str:
+    if state == _NO_EXPIRY_YET:
+        return "Restart those members with that setting, or leave the lifetime out until then."
     if state == "TL001":  # The partition is missing since a restore, and the shard's message names the way out.
         return "Try again after that."
     if state.startswith(("53", "58")):

@@ -206,7 +206,10 @@ _MANY_GIVEN = f"""unnest({_ADDRESSES}, %(values)s::{{parameter_type}}[], %(deadl
 
 UPSERT_MANY = _UPSERT.replace("{value}", "given.value{from_parameter}").replace("{given}", _MANY_GIVEN) + none_forgotten("excluded.attempts[1]")
 
-_IF_ABSENT = " AND row.value IS NULL"
+# A client can go on running while its table gains the column expires_at. Until then, that name finds the null of the outer query.
+_EXPIRED_SINCE_SWITCH = "(SELECT (SELECT expires_at <= now() FROM (SELECT {}.*) AS own) FROM (SELECT NULL::timestamptz AS expires_at) AS absent)"
+
+_IF_ABSENT = f" AND (row.value IS NULL OR {_EXPIRED_SINCE_SWITCH.format('row')})"
 _IF_ABSENT_OR_EXPIRED = f" AND NOT ({_ROW_IS_LIVE})"
 
 # json is compared as it was written, byte for byte.
@@ -246,7 +249,7 @@ _READ = "SELECT key, value{as_written} FROM {table} AS entry WHERE key = ANY (%(
 _READ_SHARED = f"""
 SELECT key, value{{as_written}}
 FROM unnest(%(maps)s::text[], %(keys)s::{{key_type}}[]) AS wanted (wanted_map, wanted_key),
-    LATERAL (SELECT xmin, key, value{_END_COLUMNS} FROM {{table}} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
+    LATERAL (SELECT xmin, key, value{_END_COLUMNS} FROM {{table}} AS entry WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
 WHERE {_LIVE}"""
 
 # What a primary shows at one moment, for a standby to show the same; no table is read for it. That its standbys answer nothing
@@ -311,7 +314,8 @@ def read(map: MapSettings, checked: bool = False) -> sql.Composed:
 
 
 def _read(map: MapSettings) -> str:
-    return _READ_SHARED if map.shares_table else _READ
+    unexpired = "" if map.rows_expire else f" AND {_EXPIRED_SINCE_SWITCH.format('entry')} IS NOT TRUE"
+    return _READ_SHARED.replace(" OFFSET 0", unexpired + " OFFSET 0") if map.shares_table else _READ + unexpired
 
 
 def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:

@@ -153,7 +153,8 @@
           UNION ALL SELECT 0, id, 'the type ' || identity, identity, 'ALTER DOMAIN ' || identity, 'SAME' FROM subjects WHERE catalog = 'pg_type'::regclass
          ) AS constrained (relation, domain, label, name, altered, weight) JOIN pg_constraint ON conrelid = relation AND contypid = domain,
         LATERAL (SELECT EXISTS (SELECT FROM pg_trigger WHERE tgconstraint = pg_constraint.oid AND tgenabled <> 'O')) AS state (disabled)
-    WHERE contype NOT IN ('n', 't')
+    -- The constraint of sql/expiry/wait_for_members.sql names the members that each shard knew, and a later migration removes it.
+    WHERE contype NOT IN ('n', 't') AND conname <> 'writer_needs_restarted_members'
     UNION ALL
     -- A unique index whose concurrent build has failed can still reject rows. Other invalid indexes only occupy their names.
     SELECT 'INDEX', label, 'the index ' || indexrelid::regclass,

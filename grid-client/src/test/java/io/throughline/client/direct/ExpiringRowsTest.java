@@ -8,13 +8,16 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,13 +48,21 @@ class ExpiringRowsTest {
         assertThatThrownBy(() -> DirectGrid.open(config("row"), new SimpleMeterRegistry()))
                 .hasMessageContainingAll("has no column expires_at", "grid-member migrate");
         database.execute("shard-2", """
-                WITH running AS (INSERT INTO throughline.writer (member, address) VALUES (gen_random_uuid(), 'there:5701') RETURNING member)
-                INSERT INTO throughline.writer_seen SELECT member, now() + interval '1 hour' FROM running""");
-        assertThatThrownBy(() -> SchemaMigration.migrate(config("row")))
-                .hasMessageContainingAll("maps.codes has entry-ttl: row", "there:5701", "Stop all members");
-        database.execute("shard-2", "UPDATE throughline.writer_seen SET seen_at = now() - interval '11 seconds'");
+                INSERT INTO throughline.writer (member, address) VALUES (gen_random_uuid(), 'there:5701')""");
+        // The index of a table of this size is built apart.
+        database.execute("shard-2", """
+                INSERT INTO codes.entries (key, partition, written_at) SELECT 'gone-' || number, 0, now() FROM generate_series(1, 30000) AS number""");
+        SchemaMigration.migrate(config("row"));
         SchemaMigration.migrate(config("row"));
         after = DirectGrid.open(config("row"), new SimpleMeterRegistry());
+        DirectOperation early = IntStream.range(0, 100)
+                .mapToObj(number -> after.map("codes", String.class).put("early-" + number, "v", HOUR))
+                .filter(put -> put.shard().equals("shard-2"))
+                .findFirst()
+                .orElseThrow();
+        assertThatThrownBy(() -> run(early)).hasMessageContainingAll("[REFUSED EXPIRY_UNSUPPORTED]", "there:5701");
+        database.execute("shard-2", "UPDATE throughline.writer SET fenced = true");
+        SchemaMigration.migrate(config("row"));
     }
 
     @AfterAll
@@ -102,6 +113,36 @@ class ExpiringRowsTest {
         assertThat(rows("codes", "stale", "value = 'ending'")).isOne();
         assertThat(rows("codes", "old", "value = 'kept' AND expires_at IS NULL"))
                 .isOne();
+    }
+
+    @Test
+    void a_client_from_before_the_switch_reads_no_expired_row() throws SQLException {
+        for (String name : List.of("codes", "carts-stale")) {
+            DirectOperation put = after.map(name, String.class).put("over", "v", HOUR);
+            run(put);
+            Table table = Tables.of(config("memory").map(name).orElseThrow());
+            Sql read = table.reads()
+                    .values(List.of(table.keyType().find("over").orElseThrow()))
+                    .between("SELECT count(*) FROM (", ") AS found");
+            try (Connection connection = database.connect(put.shard())) {
+                assertThat(read.number(connection)).isOne();
+                database.execute(
+                        put.shard(), "UPDATE " + table.name() + " SET expires_at = '2000-01-01' WHERE key = 'over'");
+                assertThat(read.number(connection)).isZero();
+            }
+            assertThatThrownBy(() -> run(before.map(name, String.class).putIfAbsent("over", "other")))
+                    .hasMessageContaining("writer_needs_entry_ttl_row");
+        }
+    }
+
+    @Test
+    void the_switch_leaves_the_index_of_the_purge_and_no_wait_for_members() {
+        assertThat(
+                        database.sum(
+                                "SELECT count(*) FROM pg_index WHERE indexrelid = 'codes.entries_expires_at'::regclass AND indisvalid"))
+                .isEqualTo(database.hosts().size());
+        assertThat(database.sum("SELECT count(*) FROM pg_constraint WHERE conname = 'writer_needs_restarted_members'"))
+                .isZero();
     }
 
     /** A scan on a standby sets this time. */

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps an existing table from being switched to {@code entry-ttl: row} or {@code semantics: plain} while members run. They would drop the
- * times to live that they are given, and would read expired rows as entries.
+ * Keeps an existing table from being switched to {@code semantics: plain} while members run. Their writes would be refused, and their
+ * evictions would keep rows.
  */
 public record TableSwitch(GridConfig config) {
 
@@ -29,7 +29,7 @@ public record TableSwitch(GridConfig config) {
     public List<String> on(Connection connection) throws SQLException {
         List<String> reasons = new ArrayList<>();
         for (GridMapConfig map : config.tables()) {
-            if (map.rowsExpire()) {
+            if (map.isPlain()) {
                 check(connection, map, reasons);
             }
         }
@@ -49,7 +49,7 @@ public record TableSwitch(GridConfig config) {
     }
 
     private void check(Connection connection, GridMapConfig map, List<String> reasons) throws SQLException {
-        SwitchedSetting setting = map.isPlain() ? SwitchedSetting.PLAIN : SwitchedSetting.ROW_TTL;
+        SwitchedSetting setting = SwitchedSetting.PLAIN;
         List<String> columns = Queries.column(connection, COLUMNS, map.schema());
         if (columns.contains(setting.column())) {
             return;

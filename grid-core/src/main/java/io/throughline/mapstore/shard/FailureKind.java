@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.ErrorCode;
 import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ public enum FailureKind {
      * error, of its own.
      */
     private static final Set<String> ANSWER_LOST = Set.of("57P01", "57P02", "57P05", "40003", "99999");
+
+    /** {@code sql/expiry/wait_for_members.sql} raises it. */
+    private static final String NO_EXPIRY_YET = "TL004";
 
     /** read-only (a standby), transaction rollback, out of resources, lock not available, operator, system error. */
     private static final Set<String> PASSING_CLASSES = Set.of("25", "40", "53", "55", "57", "58");
@@ -101,9 +105,17 @@ public enum FailureKind {
         return "25006".equals(failure.getSQLState()) && !isFromFunction(failure);
     }
 
+    /** Returns the code for an operation that PostgreSQL keeps refusing. */
+    public static ErrorCode codeOfRefusal(SQLException failure) {
+        return NO_EXPIRY_YET.equals(failure.getSQLState()) ? ErrorCode.EXPIRY_UNSUPPORTED : ErrorCode.DATABASE_REFUSED;
+    }
+
     /** Returns the advice for an operation that PostgreSQL keeps refusing. The classes 53 and 58 are those of a full or broken disk. */
     public static String wayOutOfRefusal(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
+        if (state.equals(NO_EXPIRY_YET)) {
+            return "Restart those members with that setting, or leave the lifetime out until then.";
+        }
         if (state.equals(MissingPartitions.REFUSED) || state.equals(RestoreMarks.COUNTERS_REFUSED)) {
             return "Try again after that.";
         }

@@ -22,7 +22,7 @@ public final class ValueWatchers {
               AND NOT EXISTS (
                 SELECT FROM pg_constraint WHERE conrelid = entries.oid AND contype = 'c' AND (conkey <@ ARRAY(
                   SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE
-                  AND conname NOT IN ('writer_needs_entry_ttl_row', 'writer_needs_semantics_plain'))
+                  AND conname NOT IN ('writer_needs_entry_ttl_row', 'writer_needs_semantics_plain', 'writer_needs_restarted_members'))
               AND NOT EXISTS (
                 SELECT FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
                 WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (

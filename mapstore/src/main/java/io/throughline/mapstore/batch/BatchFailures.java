@@ -48,7 +48,7 @@ final class BatchFailures {
 
     static ThroughlineException refusedByDatabase(Pending pending, SQLException failure) {
         return pending.failure(
-                ErrorCode.DATABASE_REFUSED,
+                FailureKind.codeOfRefusal(failure),
                 "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
                 UNDEFINED_COLUMN.equals(failure.getSQLState())
                                 && pending.address().table().has(Trait.CHANGING_COLUMNS)

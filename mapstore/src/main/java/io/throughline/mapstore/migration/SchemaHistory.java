@@ -60,16 +60,29 @@ final class SchemaHistory {
 
     /** A map's schema. */
     void migrateMap(Table table) {
-        migrate(table.config().schema(), "map", placeholders(table));
-        SqlFiles.laterScripts(table).forEach(file -> runLater(file, table));
-        if (!hasView(table.config().schema())) {
-            runLater("view/living.sql", table);
-        }
-    }
-
-    private boolean hasView(String schema) {
+        String schema = table.config().schema();
+        List<String> steps;
         try (Connection connection = owner.getConnection()) {
-            return Queries.prepared(connection, FIND_VIEW, schema).hasRows();
+            steps = ExpirySwitch.steps(connection, table);
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
+        migrate(schema, "map", placeholders(table));
+        try (Connection connection = owner.getConnection()) {
+            for (String step : steps) {
+                run(connection, step);
+            }
+            // These are no Flyway callbacks, because Flyway refuses one that it finds twice, as when two jars contain this library.
+            for (String file : SqlFiles.laterScripts(table)) {
+                run(connection, SqlFiles.script(file, placeholders(table)));
+            }
+            if (!Queries.prepared(connection, FIND_VIEW, schema).hasRows()) {
+                run(connection, SqlFiles.script("view/living.sql", placeholders(table)));
+            }
+            for (String statement : ExpirySwitch.index(connection, table)) {
+                connection.setNetworkTimeout(Runnable::run, 0); // The build reads the whole table.
+                run(connection, statement);
+            }
         } catch (SQLException e) {
             throw refused(schema, SqlReason.of(e), e);
         }
@@ -112,16 +125,6 @@ final class SchemaHistory {
                 .cleanDisabled(true)
                 .validateMigrationNaming(true)
                 .loggers("slf4j");
-    }
-
-    /** This is no Flyway callback, because Flyway refuses one that it finds twice, as it does when two jars contain this library. */
-    private void runLater(String file, Table table) {
-        String schema = table.config().schema();
-        try (Connection connection = owner.getConnection()) {
-            run(connection, SqlFiles.script(file, placeholders(table)));
-        } catch (SQLException e) {
-            throw refused(schema, SqlReason.of(e), e);
-        }
     }
 
     private void run(Connection connection, String sql) throws SQLException {

@@ -123,7 +123,7 @@ final class DirectFailures {
     ThroughlineException refusedByDatabase(SQLException failure, boolean mayBeStored) {
         return failed(
                 mayBeStored,
-                ErrorCode.DATABASE_REFUSED,
+                FailureKind.codeOfRefusal(failure),
                 "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + withoutRow(failure),
                 FailureKind.wayOutOfRefusal(failure));
     }

@@ -100,7 +100,9 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         this.sealOne = layout.fill(SEAL.formatted(ONE_SEALED, NOW, MAY_SEAL));
         this.putIfAbsent = layout.fill(put(layout, "given.value", given)
                 + RowGuard.NOT_FORGOTTEN
-                + (layout.rowsExpire() ? " AND NOT ({row.live})" : " AND row.value IS NULL"));
+                + (layout.rowsExpire()
+                        ? " AND NOT ({row.live})"
+                        : " AND (row.value IS NULL OR " + EntriesLayout.expiredSinceSwitch("row") + ")"));
         this.replace = layout.fill(REPLACE.formatted(
                 RowGuard.takenNow("given.id"),
                 RowGuard.REMEMBERED,

@@ -60,6 +60,13 @@ public record EntriesLayout(
             "[[ AND (SELECT set_config('throughline.entry_ttl', '{table}', true)) IS NOT NULL]]"
                     + "<[ AND (SELECT set_config('throughline.plain', '{table}', true)) IS NOT NULL]>";
 
+    /**
+     * A client can go on running while its table gains the column {@code expires_at}. Until then, that name finds the null of the outer
+     * query. PostgreSQL resolves it anew when the table has changed.
+     */
+    private static final String EXPIRED_SINCE_SWITCH = "(SELECT (SELECT expires_at <= now() FROM (SELECT %s.*) AS own)"
+            + " FROM (SELECT NULL::timestamptz AS expires_at) AS absent)";
+
     private static final String CLOCK = "clock_timestamp()";
 
     /**
@@ -82,6 +89,11 @@ public record EntriesLayout(
      */
     private static final String ROW_OF_BATCH = "(<<row.map = batch.map AND >>row.key = batch.key"
             + " OR <<row.map = (SELECT NULL::text) AND >>row.key = (SELECT NULL::{key}))";
+
+    /** Returns SQL that is true if the row with this alias has expired, although the map's settings say that none can. */
+    static String expiredSinceSwitch(String alias) {
+        return EXPIRED_SINCE_SWITCH.formatted(alias);
+    }
 
     boolean hasOwnLifetime() {
         return rowsExpire && !plain;

@@ -21,7 +21,7 @@ final class EntriesReads implements Table.Reads {
      * the whole index. {@code OFFSET 0} keeps it from doing so, and each key gets its own search.
      */
     private static final String FROM_SHARED = " FROM unnest(?::text[], ?::{key}[]) AS wanted (wanted_map, wanted_key),"
-            + " LATERAL (SELECT xmin, key, value{end_columns}<|, lifetime|> FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
+            + " LATERAL (SELECT xmin, key, value{end_columns}<|, lifetime|> FROM {table} AS entry WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
             + " WHERE {live}";
 
     /** For a single key, an array costs PostgreSQL and the driver more than a plain parameter. */
@@ -58,7 +58,10 @@ final class EntriesReads implements Table.Reads {
         this.onStandby = layout.fill(NOT_ENDING + OLDER);
         // A client reads no lifetime, so it can use a table that has not been migrated yet.
         String query = "SELECT key, " + layout.value().asWritten("value") + from.replace("<|, lifetime|>", "");
-        this.values = layout.fill(query);
+        String unexpired =
+                layout.rowsExpire() ? "" : " AND " + EntriesLayout.expiredSinceSwitch("entry") + " IS NOT TRUE";
+        this.values = layout.fill(
+                layout.map() == null ? query + unexpired : query.replace(" OFFSET 0", unexpired + " OFFSET 0"));
         this.valuesEvenIfExpired = layout.fill(query.replace("{live}", "value IS NOT NULL"));
         String sizes = "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME;
         this.withSizes = layout.fill(sizes + from);
