@@ -2,7 +2,6 @@ package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.DamagedValueException;
 import io.throughline.mapstore.row.InvalidRowException;
@@ -98,16 +97,11 @@ public record RowAddress(Table table, Key key, int partition, String shard) {
 
     /** Returns the answer to a write with a time to live or a max-idle time, where rows cannot expire. */
     public RefusedException lifetimeRefused() {
-        GridMapConfig map = table.config();
-        String wayOut = map.hasUserTable()
-                ? "Leave the lifetime out, or put such entries into a map without a table of yours."
-                : (map.keepsEntries() ? "Take keep-for from the map, and give it" : "Give the map")
-                        + " entry-ttl: row in throughline.yaml (docs/guides/expiry.md).";
         return operation(Verb.PUT)
                 .refused(
                         ErrorCode.EXPIRY_UNSUPPORTED,
                         "the entry has a time to live or a max-idle time, but the rows of this map cannot expire",
-                        wayOut,
+                        table.config().wayToExpiry(),
                         null);
     }
 

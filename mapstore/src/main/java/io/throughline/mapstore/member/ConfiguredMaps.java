@@ -81,6 +81,7 @@ final class ConfiguredMaps {
             ConfigHooks.onCreated(hooks.maps(), late::created);
             new ConfigHooks(member).onAddedEntry(late::added);
         }
+        new ConfigHooks(member).beforeAddedEntry(hooks.messages(), new AddedLifetimes(grid)::check);
         ConfigHooks.onCreated(hooks.maps(), this::report);
     }
 
@@ -171,16 +172,7 @@ final class ConfiguredMaps {
     /** Hazelcast does not tell the application that its settings are ignored. */
     private void warnOfIgnoredSettings(GridMapConfig map) {
         MapConfig entry = settings.given(map.name());
-        boolean added = settings.wasAdded(entry.getName());
-        boolean ignored =
-                MapAdditions.areMadeAtLookup(grid) && (added || entry.getName().equals(GivenSettings.DEFAULT));
-        if (ignored && GivenSettings.hasLifetime(entry)) {
-            log.warn(
-                    "Map {} has {} from {}, but its rows will not expire. To let them expire, set semantics: plain in throughline.yaml",
-                    map.name(),
-                    GivenSettings.lifetime(entry),
-                    added ? "addMapConfig" : "the entry default");
-        } else if (ignored && added) {
+        if (MapAdditions.areMadeAtLookup(grid) && settings.wasAdded(entry.getName())) {
             log.warn(
                     "The settings that were added at run time for map {} have no effect, because {} has semantics: cache. Put them into hazelcast.yaml, or set semantics: plain",
                     map.name(),

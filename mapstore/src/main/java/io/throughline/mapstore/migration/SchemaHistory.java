@@ -72,7 +72,8 @@ final class SchemaHistory {
             for (String step : steps) {
                 run(connection, step);
             }
-            // These are no Flyway callbacks, because Flyway refuses one that it finds twice, as when two jars contain this library.
+            // These are no Flyway callbacks, because Flyway refuses one that it finds twice, as when two jars contain
+            // this library.
             for (String file : SqlFiles.laterScripts(table)) {
                 run(connection, SqlFiles.script(file, placeholders(table)));
             }

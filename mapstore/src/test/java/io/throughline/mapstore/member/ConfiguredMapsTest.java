@@ -570,16 +570,13 @@ class ConfiguredMapsTest {
     }
 
     @Test
-    void a_cache_says_once_that_a_lifetime_will_not_end_its_rows() {
-        client.getConfig().addMapConfig(new MapConfig("cached-added").setTimeToLiveSeconds(60));
-        for (String map : List.of("cached-added", "cached-unnamed")) {
-            client.getMap(map).putAll(Map.of("a", "1", "b", "2"));
-
-            assertThat(lines)
-                    .filteredOn(line -> line.contains(map))
-                    .singleElement()
-                    .asString()
-                    .contains("its rows will not expire", "semantics: plain");
+    void a_cache_refuses_a_lifetime_that_would_not_end_its_entries() {
+        for (HazelcastInstance caller : List.of(member, client)) {
+            for (String name : List.of("cached-added", "cached-added-*")) {
+                assertThatThrownBy(() -> caller.getConfig().addMapConfig(new MapConfig(name).setTimeToLiveSeconds(60)))
+                        .hasMessageContainingAll("[REFUSED EXPIRY_UNSUPPORTED]", "semantics: plain");
+                assertThat(member.getConfig().getMapConfigs()).doesNotContainKey(name);
+            }
         }
     }
 

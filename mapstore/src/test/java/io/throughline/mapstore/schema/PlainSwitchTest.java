@@ -2,11 +2,15 @@ package io.throughline.mapstore.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.Sending;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
@@ -15,6 +19,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table becomes plain and goes back, as docs/guides/drop-in.md#switching-a-map describes it. */
+/** A table gains expiry, or becomes plain and goes back, as the manual's sections "Switching a map" describe it. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class PlainSwitchTest {
@@ -71,6 +80,35 @@ class PlainSwitchTest {
         assertThatThrownBy(() -> SchemaMigration.migrate(config(PLAIN)))
                 .hasMessageContainingAll("maps.notes has semantics: plain", reason);
         assertThat(diagnosis(PLAIN)).contains(reason);
+    }
+
+    @Test
+    void a_map_gains_expiry_when_its_last_member_has_been_restarted() {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> "partitions: 7\n" + yaml)) {
+            HazelcastInstance earlier = grid.member(0);
+            grid.kv().set("old", "permanent");
+            SchemaMigration.migrate(database.config(ROW_TTL + "\npartitions: 7\n" + database.yaml()));
+            HazelcastInstance restarted = grid.join(ROW_TTL + "\n");
+            grid.awaitSafe();
+            IMap<String, String> kv = restarted.getMap("kv");
+            List<String> keys = Stream.of(earlier, restarted)
+                    .map(owner -> grid.keysOf(owner, "code-").get(0))
+                    .toList();
+            for (String key : keys) {
+                kv.set(key, "before");
+                assertThatThrownBy(() -> kv.set(key, "refused", 1, TimeUnit.SECONDS))
+                        .hasMessageContaining("[REFUSED EXPIRY_UNSUPPORTED]");
+                assertThat(kv.get(key)).isEqualTo("before");
+            }
+
+            grid.shutDown(earlier);
+
+            await().ignoreExceptions()
+                    .untilAsserted(() -> keys.forEach(key -> kv.set(key, "ending", 1, TimeUnit.SECONDS)));
+            await().until(() -> database.sum("SELECT count(*) FROM kv.living"), entries -> entries == 1);
+            await().until(() -> kv.getAll(Set.copyOf(keys)), Map::isEmpty);
+            assertThat(kv.get("old")).isEqualTo("permanent");
+        }
     }
 
     @Test

@@ -41,6 +41,8 @@ public final class ClientMessages {
         EVICTIONS,
         /** Corrects the errors of calls that write to several partitions. */
         PARTITION_WRITES,
+        /** Refuses the settings for maps that would not be kept to. */
+        ADDED_SETTINGS,
         /** Answers requests for the list of distributed objects. */
         OBJECT_LISTS,
         /** Serves requests for the cluster view, and passes the client on to other members. */

@@ -1,15 +1,19 @@
 package io.throughline.mapstore.hazelcast.hook;
 
+import com.hazelcast.client.impl.protocol.codec.DynamicConfigAddMapConfigCodec;
+import com.hazelcast.client.impl.protocol.task.dynamicconfig.AddMapConfigMessageTask;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.DistributedObject;
 import com.hazelcast.internal.dynamicconfig.ClusterWideConfigurationService;
+import com.hazelcast.internal.dynamicconfig.ConfigurationService;
 import com.hazelcast.internal.dynamicconfig.DynamicConfigListener;
 import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
 import com.hazelcast.internal.dynamicconfig.search.ConfigSearch;
 import com.hazelcast.internal.dynamicconfig.search.ConfigSupplier;
 import com.hazelcast.internal.dynamicconfig.search.Searcher;
 import com.hazelcast.internal.services.RemoteService;
+import com.hazelcast.nio.serialization.IdentifiedDataSerializable;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.lang.reflect.InvocationTargetException;
@@ -117,25 +121,52 @@ public final class ConfigHooks {
         return caller.startsWith("com.hazelcast.") || caller.startsWith("io.throughline.mapstore.");
     }
 
+    /** Lets a check refuse the {@code addMapConfig} of this member or of one of its clients, by throwing, before any member has the entry. */
+    public void beforeAddedEntry(ClientMessages messages, Consumer<MapConfig> check)
+            throws ReflectiveOperationException {
+        PrivateFields.<Object>wrap(
+                DynamicConfigurationAwareConfig.class,
+                "configurationService",
+                engine.getConfig(),
+                hazelcasts -> watched(ConfigurationService.class, hazelcasts, check));
+        messages.add(ClientMessages.Stage.ADDED_SETTINGS, (message, connection, next) -> {
+            if (message.getMessageType() != DynamicConfigAddMapConfigCodec.REQUEST_MESSAGE_TYPE) {
+                return next.create(message, connection);
+            }
+            return new AddMapConfigMessageTask(message, engine.getNode(), connection) {
+                @Override
+                protected boolean checkStaticConfigDoesNotExist(IdentifiedDataSerializable entry) {
+                    boolean isNew = super.checkStaticConfigDoesNotExist(entry);
+                    if (isNew) {
+                        check.accept((MapConfig) entry);
+                    }
+                    return isNew;
+                }
+            };
+        });
+    }
+
     /** Calls a listener when this member has got a new entry for maps, and before {@code addMapConfig} returns. */
     public void onAddedEntry(Consumer<MapConfig> listener) throws ReflectiveOperationException {
         PrivateFields.<Object>wrap(
                 ClusterWideConfigurationService.class,
                 "listener",
                 engine.getConfigurationService(),
-                hazelcasts -> Proxy.newProxyInstance(
-                        DynamicConfigListener.class.getClassLoader(),
-                        new Class<?>[] {DynamicConfigListener.class},
-                        (proxy, method, arguments) -> {
-                            if (arguments != null && arguments[0] instanceof MapConfig entry) {
-                                listener.accept(entry);
-                            }
-                            try {
-                                return method.invoke(hazelcasts, arguments);
-                            } catch (InvocationTargetException e) {
-                                throw e.getCause();
-                            }
-                        }));
+                hazelcasts -> watched(DynamicConfigListener.class, hazelcasts, listener));
+    }
+
+    /** Returns a proxy that tells a listener before each call which takes the entry of a map. */
+    private static Object watched(Class<?> type, Object target, Consumer<MapConfig> listener) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            if (arguments != null && arguments[0] instanceof MapConfig entry) {
+                listener.accept(entry);
+            }
+            try {
+                return method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        });
     }
 
     /** Calls a listener with the name of each map that this member creates. */
