@@ -61,15 +61,25 @@ def test_a_condition_that_a_member_decides_keeps_the_row(open_resilient: Open, g
             shard.execute("DELETE FROM throughline.intercepted_map WHERE map = %s", (MAP,))
 
 
-def test_a_direct_read_lets_the_idle_time_begin_anew(open_resilient: Open, grid: GridUnderTest, shards: Shards, key: str) -> None:
-    resilient = open_resilient(fallback=PATIENT).map(MAP)
+@pytest.mark.parametrize(
+    ("name", "idle"),
+    [
+        (MAP, "max_idle_ms = 10800000, ttl_ms = 0"),
+        ("codes", "lifetime = ARRAY[round(date_part('epoch', now() + '1 hour') * 1e6), 0, 10800000, 0]"),
+    ],
+    ids=["plain", "cache"],
+)
+def test_a_direct_read_lets_the_idle_time_begin_anew(
+    open_resilient: Open, grid: GridUnderTest, shards: Shards, key: str, name: str, idle: str
+) -> None:
+    resilient = open_resilient(fallback=PATIENT).map(name)
     resilient.put_if_absent(key, "value")
     with grid.connect(shards.owner(key)) as shard:
-        shard.execute("UPDATE plain_rows.entries SET max_idle_ms = 10800000, ttl_ms = 0, expires_at = now() + '1 hour' WHERE key = %s", (key,))
+        shard.execute(f"UPDATE {name}.entries SET {idle}, expires_at = now() + '1 hour' WHERE key = %s", (key,))
         assert resilient.get(key).served_by is ServedBy.SHARD
 
         deadline = time.monotonic() + PATIENCE
-        while shard.execute("SELECT 1 FROM plain_rows.entries WHERE key = %s AND expires_at < now() + '2 hours'", (key,)).fetchone():
+        while shard.execute(f"SELECT 1 FROM {name}.entries WHERE key = %s AND expires_at < now() + '2 hours'", (key,)).fetchone():
             assert time.monotonic() < deadline
             time.sleep(0.05)
 

@@ -10,7 +10,8 @@ from itertools import islice
 
 from throughline.failures import Patience
 from throughline.loop_lag import ENOUGH_ROWS, LOOP_LAG
-from throughline.rows import Column, Key
+from throughline.idle_column import FoundColumn
+from throughline.rows import Key
 
 
 @dataclass(eq=False)
@@ -24,7 +25,7 @@ class Read:
 
     key: Key
     patience: Patience
-    found: Callable[[Column | None, float], None]
+    found: Callable[[FoundColumn | None, float], None]
     fail: Callable[[BaseException], None]
     held_up: list[Read] = field(default_factory=list)
 

@@ -9,11 +9,12 @@ from throughline.breaker import Work
 from throughline.cache import Cache
 from throughline.cache_try import CacheTry
 from throughline.fallbacks import Route
+from throughline.idle_column import FoundColumn, IdleColumn
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import Reading, ServedBy
 from throughline.overlay import Overlay
 from throughline.reads import Read
-from throughline.rows import Column, InvalidRow
+from throughline.rows import InvalidRow
 from throughline.running import Running
 from throughline.settings import MapSettings
 from throughline.stored_values import StoredValues, unreadable
@@ -112,7 +113,8 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             False, lambda: waiting.add(read, lambda: self.route.lane.run(lambda: shard.read(self._settings, read)))
         )
 
-    def _found(self, column: Optional[Column], seconds: float, cache_asked: bool, again: bool) -> None:
+    def _found(self, found: Optional[FoundColumn], seconds: float, cache_asked: bool, again: bool) -> None:
+        column = found.column if isinstance(found, IdleColumn) else found
         if cache_asked and seconds < self._timeouts.seconds:
             self._breaker.failed()
         if again:
@@ -120,5 +122,6 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
         else:
             self._overlay.add(self._key)
         self._values.convert(self, column, lambda value: self.succeed(Reading(value, ServedBy.SHARD)))
-        if self._settings.rows_expire and column is not None and not cache_asked:
+        # The row of a plain map may not have got its map's max-idle time yet.
+        if (isinstance(found, IdleColumn) or (self._settings.plain and found is not None)) and not cache_asked:
             self._cache.report_read(self._key)

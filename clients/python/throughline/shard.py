@@ -19,6 +19,7 @@ from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, ver
 from throughline.cutoff import HeldFailures, cutoff_of, was_missed
 from throughline.expected_row import respelled
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
+from throughline.idle_column import FoundColumn, by_key
 from throughline.lane import LaneClosed, LaneFull, Lanes, RowMoved, connections_for_writes
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
@@ -366,13 +367,13 @@ class DirectShard:
             owner._read(map, [moved], awaits_lock=True)
         return True
 
-    def _columns(self, primary: ShardConnection, map: MapSettings, keys: List[Key], partitions: Sequence[int] = ()) -> Dict[Key, Column]:
+    def _columns(self, primary: ShardConnection, map: MapSettings, keys: List[Key], partitions: Sequence[int] = ()) -> Dict[Key, FoundColumn]:
         columns = (self.standbys.read(primary, map, keys, partitions) if len(keys) > _FEW else None) or {}
         # A standby also lacks or leaves out rows whose write waits for its commit.
         others = [key for key in keys if key not in columns]
         if others:
             parameters = {**statements.read_parameters(map, others), "partitions": list(partitions)}
-            columns.update(primary.execute(statements.read(map, bool(partitions)), parameters))
+            columns.update(by_key(primary.execute(statements.read(map, bool(partitions)), parameters)))
         return columns
 
     def compact_schema(self, id: int, patience: Patience) -> Optional[Tuple[str, List[str], List[str]]]:

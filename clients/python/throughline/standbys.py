@@ -16,7 +16,8 @@ from psycopg.rows import dict_row
 from throughline import statements
 from throughline.connection import ShardConnection
 from throughline.failures import is_not_served
-from throughline.rows import Column, Key
+from throughline.idle_column import FoundColumn, by_key
+from throughline.rows import Key
 from throughline.server import Server
 from throughline.settings import MapSettings, ReadFrom, Settings
 
@@ -63,7 +64,7 @@ class Standbys:
         if settings.reads_from_standbys:
             threading.Thread(target=self._connect, name=f"throughline-{shard}-standbys", daemon=True).start()
 
-    def read(self, primary: ShardConnection, map: MapSettings, keys: list[Key], partitions: Sequence[int] = ()) -> dict[Key, Column] | None:
+    def read(self, primary: ShardConnection, map: MapSettings, keys: list[Key], partitions: Sequence[int] = ()) -> dict[Key, FoundColumn] | None:
         """The column of each key that a standby has, as the primary has it now; None where that has to read all of them.
 
         The shard must serve the given partitions. Raises psycopg.Error if the primary fails.
@@ -132,7 +133,7 @@ def _position(primary: ShardConnection) -> dict[str, Any] | None:
 
 def _ask(
     standby: _Standby, map: MapSettings, parameters: dict[str, Any]
-) -> tuple[dict[Key, Column] | None, bool]:
+) -> tuple[dict[Key, FoundColumn] | None, bool]:
     """Its answer, and whether it had replayed enough, which one that is lost doesn't tell."""
     try:
         queries = statements.read_on_standby(map, bool(parameters["partitions"]))
@@ -146,4 +147,4 @@ def _ask(
         standby.connection.close()
         return None, True
     standby.answered(fresh)
-    return dict(rows) if fresh else None, fresh
+    return by_key(rows) if fresh else None, fresh

@@ -7,6 +7,7 @@ clients/vectors/statements.json holds both clients to them.
 
 Text between << and >> is kept only for the table of a pattern, whose primary key is the map's name and the key. Text between
 [[ and ]] is kept only for a map with entry-ttl: row, and text between <[ and ]> only for one with semantics: plain.
+Text between <| and |> is kept only for a cache map with entry-ttl: row.
 """
 
 import re
@@ -143,7 +144,7 @@ _KNOWS_EXPIRY = (
 # These three make sure that the shard serves the rows. A shard understands them only after "shards enable".
 HOLD = sql.Composed([sql.SQL("SELECT throughline.hold_partition(%(partition)s::integer)")])
 REQUIRE = sql.Composed([sql.SQL("SELECT throughline.require_partitions(%(partitions)s::integer[])")])
-_REQUIRE = sql.SQL(" UNION ALL SELECT NULL, NULL WHERE NOT throughline.require_partitions(%(partitions)s::integer[])")
+_REQUIRE = " UNION ALL SELECT NULL, NULL<|, NULL|> WHERE NOT throughline.require_partitions(%(partitions)s::integer[])"
 
 # On a map with interceptors, a client may not write a value, but must still keep its earlier copies out.
 _MAY_SEAL = "current_setting('throughline.may_write', true) IN ('true', 'seal')"
@@ -243,13 +244,13 @@ LIMIT_TIME = "SELECT set_config('statement_timeout', %(time_limit)s, true), set_
 # The time limit is lifted before the COMMIT, whose cancelled wait for the standbys would be reported as a success.
 COMMIT = ("SET CONSTRAINTS ALL IMMEDIATE", "SET LOCAL statement_timeout = 0", "COMMIT")
 
-_READ = "SELECT key, value{as_written} FROM {table} AS entry WHERE key = ANY (%(keys)s::{key_type}[]) AND " + _LIVE
+_READ = "SELECT key, value{as_written}<|, lifetime[3] > 0|> FROM {table} AS entry WHERE key = ANY (%(keys)s::{key_type}[]) AND " + _LIVE
 
 # OFFSET 0 gives each key its own index search. A plan made while the table was small would read the whole index.
 _READ_SHARED = f"""
-SELECT key, value{{as_written}}
+SELECT key, value{{as_written}}<|, lifetime[3] > 0|>
 FROM unnest(%(maps)s::text[], %(keys)s::{{key_type}}[]) AS wanted (wanted_map, wanted_key),
-    LATERAL (SELECT xmin, key, value{_END_COLUMNS} FROM {{table}} AS entry WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
+    LATERAL (SELECT xmin, key, value{_END_COLUMNS}<|, lifetime|> FROM {{table}} AS entry WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
 WHERE {_LIVE}"""
 
 # What a primary shows at one moment, for a standby to show the same; no table is read for it. That its standbys answer nothing
@@ -309,7 +310,7 @@ def conditional(map: MapSettings, kind: Kind) -> str:
 @lru_cache(maxsize=None)
 def read(map: MapSettings, checked: bool = False) -> sql.Composed:
     if checked:
-        return read(map) + _REQUIRE
+        return read(map) + composed(map, _REQUIRE)
     return verbatim(of_table(map, map.shape).read()) if map.shape else composed(map, _read(map))
 
 
@@ -326,7 +327,7 @@ def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:
 def read_on_standby(map: MapSettings, checked: bool = False) -> List[sql.Composed]:
     further = composed(map, _NOT_EXPIRING + _ON_STANDBY)
     rows = verbatim(of_table(map, map.shape).read(further.as_string(None))) if map.shape else read(map) + further
-    return [composed(map, _LOOK), rows + _REQUIRE if checked else rows]
+    return [composed(map, _LOOK), rows + composed(map, _REQUIRE) if checked else rows]
 
 
 @lru_cache(maxsize=None)
@@ -353,6 +354,7 @@ def composed(map: MapSettings, text: str) -> sql.Composed:
     text = re.sub("<<(.*?)>>", r"\1" if map.shares_table else "", text)
     text = re.sub(r"\[\[(.*?)]]", r"\1" if map.rows_expire else "", text)
     text = re.sub(r"<\[(.*?)]>", r"\1" if map.plain else "", text)
+    text = re.sub(r"<\|(.*?)\|>", r"\1" if map.rows_expire and not map.plain else "", text)
     table = sql.Identifier(map.schema, "entries")
     return sql.SQL(text).format(
         table=table,

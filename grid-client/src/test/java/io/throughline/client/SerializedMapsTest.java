@@ -45,6 +45,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The resilient map with the formats any and columns, on one member over a database of its own. */
 @ExtendWith(SharedGrid.Once.class)
@@ -164,6 +166,7 @@ class SerializedMapsTest {
                           intercepted: {value-format: any}
                           destroyed: {value-format: text}
                           plain: {value-format: any, semantics: plain}
+                          sessions: {value-format: text, entry-ttl: row}
                           near: {key-format: any, value-format: any}
                           customers:
                             table: customers
@@ -448,23 +451,26 @@ class SerializedMapsTest {
                 .containsExactly("02:00:00"));
     }
 
-    @Test
-    void a_direct_read_of_a_plain_map_lets_the_idle_time_begin_anew() throws IOException {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            plain    | ttl_ms = 0, max_idle_ms = 10800000
+            sessions | lifetime = ARRAY[round(date_part('epoch', now() + '1 hour') * 1e6), 0, 10800000, 0]
+            """)
+    void a_direct_read_lets_the_idle_time_begin_anew(String name, String idle) throws IOException {
         Path direct = Files.writeString(
                 settings.resolveSibling("direct.yaml"),
                 Files.readString(settings).replace("overlay: 15s", "overlay: 60s"));
         try (ResilientGrid other = ResilientGrid.open(client, direct, new SimpleMeterRegistry())) {
-            ResilientMap<String> map = other.map("plain");
+            ResilientMap<String> map = other.map(name);
             map.putIfAbsent("idle", "v");
-            SHARDS.forEach(
-                    shard -> shared.sql(shard, "serialized")
-                            .update(
-                                    "UPDATE plain.entries SET ttl_ms = 0, max_idle_ms = 10800000, expires_at = now() + interval '1 hour' WHERE key = 'idle'"));
+            SHARDS.forEach(shard -> shared.sql(shard, "serialized")
+                    .update("UPDATE " + name + ".entries SET " + idle
+                            + ", expires_at = now() + interval '1 hour' WHERE key = 'idle'"));
 
             assertThat(map.get("idle").servedBy()).isEqualTo(ServedBy.SHARD);
 
-            String renewed =
-                    "SELECT key FROM plain.entries WHERE key = 'idle' AND expires_at > now() + interval '2 hours'";
+            String renewed = "SELECT key FROM " + name
+                    + ".entries WHERE key = 'idle' AND expires_at > now() + interval '2 hours'";
             await().until(() -> SHARDS.stream()
                     .anyMatch(shard ->
                             !shared.sql(shard, "serialized").column(renewed).isEmpty()));

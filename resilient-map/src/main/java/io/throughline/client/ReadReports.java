@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Repeats a direct read of a map whose rows expire on the key's member, because only a member lets an entry's idle time begin anew. Nobody waits for
+ * Repeats the direct read of an entry with a max-idle time on the key's member, because only a member lets an entry's idle time begin anew. Nobody waits for
  * the answer. Thread-safe.
  */
 final class ReadReports {

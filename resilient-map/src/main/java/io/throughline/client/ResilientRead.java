@@ -167,7 +167,7 @@ final class ResilientRead<V> {
                     fallbacks.overlay().add(map, read.key());
                 }
                 complete(found.value(), ServedBy.SHARD);
-                if (permit == null && found.value() != null && read.mayIdle()) {
+                if (permit == null && found.idles()) {
                     fallbacks.readReports().send(map, read.key(), cache);
                 }
             } else {

@@ -3,6 +3,7 @@ package io.throughline.mapstore.statement;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.IdleColumn;
 import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.PartitionChecks;
 import io.throughline.mapstore.table.Sql;
@@ -150,14 +151,14 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, TimeLimi
         return attempts == null ? List.of() : List.of((Long[]) attempts.getArray());
     }
 
-    /** Returns the value's column for each key that has a value. The shard must serve the given partitions. */
+    /** Returns the value's column or an {@link IdleColumn} for each key that has a value. The shard must serve the given partitions. */
     public static Map<Key, Object> read(Connection connection, Table table, List<Key> keys, List<Integer> partitions)
             throws SQLException {
         try (PreparedStatement statement = PartitionChecks.requiring(
-                                partitions, table.reads().values(keys))
+                                table, partitions, table.reads().values(keys))
                         .prepare(connection);
                 ResultSet rows = statement.executeQuery()) {
-            return table.readValues(rows);
+            return IdleColumn.readValues(table, rows);
         }
     }
 }

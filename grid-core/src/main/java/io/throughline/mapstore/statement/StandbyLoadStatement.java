@@ -1,6 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.IdleColumn;
 import io.throughline.mapstore.table.PartitionChecks;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.SqlTerms;
@@ -62,8 +63,8 @@ public record StandbyLoadStatement(Table table) {
         return execute(
                 standby,
                 primary,
-                PartitionChecks.requiring(partitions, table.reads().valuesOnStandby(keys, primary.oldest())),
-                table::readValues);
+                PartitionChecks.requiring(table, partitions, table.reads().valuesOnStandby(keys, primary.oldest())),
+                rows -> IdleColumn.readValues(table, rows));
     }
 
     /** Returns whether a standby's next statements will see everything that the primary showed. */

@@ -35,12 +35,13 @@ public final class PartitionChecks {
      *
      * @param partitions empty for no check
      */
-    public static Sql requiring(List<Integer> partitions, Sql values) {
+    public static Sql requiring(Table table, List<Integer> partitions, Sql values) {
         return partitions.isEmpty()
                 ? values
                 : values.between(
                                 "",
-                                " UNION ALL SELECT NULL, NULL WHERE NOT throughline.require_partitions(?::integer[])")
+                                " UNION ALL SELECT NULL, NULL" + (IdleColumn.isToldBy(table) ? ", NULL" : "")
+                                        + " WHERE NOT throughline.require_partitions(?::integer[])")
                         .withArray("int4", partitions.toArray());
     }
 }

@@ -291,7 +291,7 @@ public interface Table {
      */
     interface Reads {
 
-        /** Returns a query for each key and its value. */
+        /** Returns a query for each key and its value, which {@link IdleColumn#readValues} reads. */
         Sql values(List<Key> keys);
 
         /** As {@link #values}, with the rows that have expired and are not yet purged. */

@@ -297,11 +297,11 @@ class StatementVectorsTest {
             add(
                     statements,
                     "checked_read",
-                    PartitionChecks.requiring(List.of(7), table.reads().values(keys)));
+                    PartitionChecks.requiring(table, List.of(7), table.reads().values(keys)));
             add(
                     statements,
                     "checked_read_on_standby",
-                    PartitionChecks.requiring(List.of(7), table.reads().valuesOnStandby(keys, "900")));
+                    PartitionChecks.requiring(table, List.of(7), table.reads().valuesOnStandby(keys, "900")));
         }
         add(statements, "locker", table.locks().locker(row.key()));
         if (map.isPlain() && map.hasSerializedKeys()) {

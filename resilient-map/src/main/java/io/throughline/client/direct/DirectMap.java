@@ -1,6 +1,5 @@
 package io.throughline.client.direct;
 
-import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowOperation;
@@ -105,12 +104,7 @@ public final class DirectMap {
             Kind kind, Object key, @Nullable Object value, @Nullable Object expected, @Nullable Duration ttl) {
         RowAddress row = address(kind.verb(), key);
         if (ttl != null && !table.has(Trait.ROW_ENDS)) {
-            throw row.operation(kind.verb())
-                    .refused(
-                            ErrorCode.EXPIRY_UNSUPPORTED,
-                            "the map does not store a time to live with its rows",
-                            "Set entry-ttl: row for the map in throughline.yaml (docs/guides/expiry.md).",
-                            null);
+            throw row.lifetimeRefused();
         }
         long ttlMillis = ttl == null ? TimeToLive.NONE : TimeToLive.of(ttl);
         DirectWrite write = new DirectWrite(

@@ -6,7 +6,6 @@ import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
-import io.throughline.mapstore.table.Table;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -25,17 +24,13 @@ public final class DirectRead {
     /**
      * @param value null where there is no row
      * @param begunNanos when it was its turn
+     * @param idles whether the entry may have a max-idle time
      */
-    public record Found(@Nullable Object value, long begunNanos) {}
+    public record Found(@Nullable Object value, long begunNanos, boolean idles) {}
 
     /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
     public Object key() {
         return Serialization.forHazelcast(row.key().toObject());
-    }
-
-    /** Tells whether the entry can have a max-idle time. */
-    public boolean mayIdle() {
-        return row.table().has(Table.Trait.ROW_ENDS);
     }
 
     public int partition() {

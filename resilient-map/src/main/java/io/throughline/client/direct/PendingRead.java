@@ -3,7 +3,9 @@ package io.throughline.client.direct;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.IdleColumn;
 import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -92,9 +94,13 @@ final class PendingRead implements Runnable {
         return false;
     }
 
-    void found(@Nullable Object column, long begunNanos) {
+    void found(@Nullable Object found, long begunNanos) {
+        Object column = found instanceof IdleColumn idle ? idle.column() : found;
+        // The row of a plain map may not have got its map's max-idle time yet.
+        boolean idles =
+                found instanceof IdleColumn || (found != null && row.table().has(Table.Trait.PLAIN));
         try {
-            result.complete(new DirectRead.Found(column == null ? null : row.value(column), begunNanos));
+            result.complete(new DirectRead.Found(column == null ? null : row.value(column), begunNanos, idles));
         } catch (RefusedException damaged) {
             fail(damaged);
         }

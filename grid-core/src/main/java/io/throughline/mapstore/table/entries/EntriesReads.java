@@ -56,8 +56,7 @@ final class EntriesReads implements Table.Reads {
         String from = layout.map() == null ? FROM : FROM_SHARED;
         this.layout = layout;
         this.onStandby = layout.fill(NOT_ENDING + OLDER);
-        // A client reads no lifetime, so it can use a table that has not been migrated yet.
-        String query = "SELECT key, " + layout.value().asWritten("value") + from.replace("<|, lifetime|>", "");
+        String query = "SELECT key, " + layout.value().asWritten("value") + "<|, lifetime[3] > 0|>" + from;
         String unexpired =
                 layout.rowsExpire() ? "" : " AND " + EntriesLayout.expiredSinceSwitch("entry") + " IS NOT TRUE";
         this.values = layout.fill(
