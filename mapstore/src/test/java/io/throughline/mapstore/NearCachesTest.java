@@ -63,7 +63,8 @@ class NearCachesTest {
             config.setProperty("hazelcast.map.invalidation.batchfrequency.seconds", "3600")
                     .setProperty("hazelcast.invalidation.reconciliation.interval.seconds", "0")
                     .addMapConfig(new MapConfig("plain"))
-                    .addMapConfig(new MapConfig("ordinary").setNearCacheConfig(new NearCacheConfig()));
+                    .addMapConfig(new MapConfig("ordinary")
+                            .setNearCacheConfig(new NearCacheConfig().setCacheLocalEntries(true)));
             HazelcastSettings.addNearCache(config, "blobs");
             HazelcastSettings.addNearCache(config, "own-whole");
         });
