@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import io.throughline.mapstore.config.EntryTtl;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
@@ -55,12 +56,13 @@ record SharedSettings(Map<String, String> values) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Describes each setting that has another value in {@code next}. Maps may be added and removed. */
+    /** Describes each setting that has another value in {@code next}. Maps may be added and removed, and may gain expiry. */
     List<String> conflictsWith(SharedSettings next) {
         List<String> conflicts = new ArrayList<>();
         values.forEach((setting, value) -> {
             String wanted = next.values.getOrDefault(setting, value);
-            if (!wanted.equals(value)) {
+            boolean gainsExpiry = setting.endsWith(".entry-ttl") && wanted.equals(word(EntryTtl.ROW));
+            if (!wanted.equals(value) && !gainsExpiry) {
                 conflicts.add(
                         setting + " has changed from " + value + " to " + wanted
                                 + ", and members that differ in this cannot run side by side. Undo the change, or apply it with './grid down' and './grid up'.");
