@@ -140,8 +140,13 @@ final class GridOperations extends MapOperationProviders {
 
         /** An application's evictAll on a plain map does not come here, because it is a call on all rows. */
         @Override
+        public MapOperation createEvictAllOperation(String map) {
+            return new EvictAllOperations.Copies(map);
+        }
+
+        @Override
         public OperationFactory createEvictAllOperationFactory(String map) {
-            return new BinaryOperationFactory(new EvictAllOperations.Copies(map), service.getNodeEngine());
+            return new BinaryOperationFactory(createEvictAllOperation(map), service.getNodeEngine());
         }
 
         @Override
