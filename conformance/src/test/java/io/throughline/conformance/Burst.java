@@ -38,7 +38,7 @@ final class Burst {
         }
     }
 
-    private record SetFor(Values values, String text, int hours) implements EntryProcessor<Object, Object, String> {
+    record SetFor(Values values, String text, int hours) implements EntryProcessor<Object, Object, String> {
         @Override
         public String process(Map.Entry<Object, Object> entry) {
             return Values.describe(((ExtendedMapEntry<Object, Object>) entry).setValue(values.of(text), hours, HOURS));
@@ -68,15 +68,14 @@ final class Burst {
         Values values = setup.values();
         String text = "b" + random.nextInt(1000);
         Object value = values.of(text);
-        Object marked = values.of(text + EventLog.BY_SET);
         int ttl = List.of(-1, 0, 2, 6).get(random.nextInt(4));
-        int idle = setup.table().isPlain() ? List.of(-1, 0, 3).get(random.nextInt(3)) : -1;
+        int idle = List.of(-1, 0, 3).get(random.nextInt(3));
         String arguments = "(" + text + ", " + ttl + ", " + idle + ")";
 
         List<Part> parts = new ArrayList<>();
         parts.add(new Part("put(" + text + ")", map -> map.putAsync(key, value)));
         parts.add(new Part("put" + arguments, map -> map.putAsync(key, value, ttl, HOURS, idle, HOURS)));
-        parts.add(new Part("set" + arguments, map -> map.setAsync(key, marked, ttl, HOURS, idle, HOURS)));
+        parts.add(new Part("set" + arguments, map -> map.setAsync(key, value, ttl, HOURS, idle, HOURS)));
         // A member's read of its own backup does not wait for the writes before it.
         if (setup.memory() != Setup.Memory.READ_BACKUPS) {
             parts.add(new Part("get", map -> map.getAsync(key)));

@@ -31,17 +31,10 @@ final class EventLog
     /** The text of the last value of each key. A key's events arrive in order, so none can follow the event of this value. */
     static final String LAST = "last";
 
-    /** An event does not name its call, so the values of these two calls carry a mark. */
-    static final String BY_SET = "-set";
-
+    /** An event does not name its call, so the values of this call carry a mark. */
     static final String BY_TRY_PUT = "-try";
 
     record Event(EntryEventType type, String old, String value) {
-
-        /** On stock members, only the event of a delete lacks the removed value. */
-        boolean isOfDelete() {
-            return type == EntryEventType.REMOVED && old.equals("null");
-        }
 
         /** A processor keeps the mark, and appends a plus. */
         boolean isMarked(String mark) {
@@ -52,11 +45,6 @@ final class EventLog
     private final Map<String, List<Event>> events = new ConcurrentHashMap<>();
     private final AtomicInteger cleared = new AtomicInteger();
     private final AtomicInteger evicted = new AtomicInteger();
-    private final boolean hearsAll;
-
-    EventLog(Setup setup) {
-        hearsAll = !IntendedDifference.MEMORY_IS_A_CACHE.appliesTo(setup);
-    }
 
     List<Event> of(Object key) {
         return events.computeIfAbsent(Values.describe(key), absent -> new CopyOnWriteArrayList<>());
@@ -67,7 +55,7 @@ final class EventLog
     }
 
     String sumsOfMapEvents() {
-        return cleared + " cleared" + (hearsAll ? ", " + evicted + " evicted" : "");
+        return cleared + " cleared, " + evicted + " evicted";
     }
 
     @Override
@@ -92,23 +80,17 @@ final class EventLog
 
     @Override
     public void entryEvicted(EntryEvent<Object, Object> event) {
-        if (hearsAll) {
-            add(event);
-        }
+        add(event);
     }
 
     @Override
     public void entryExpired(EntryEvent<Object, Object> event) {
-        if (hearsAll) {
-            add(event);
-        }
+        add(event);
     }
 
     @Override
     public void entryLoaded(EntryEvent<Object, Object> event) {
-        if (hearsAll) {
-            add(event);
-        }
+        add(event);
     }
 
     @Override

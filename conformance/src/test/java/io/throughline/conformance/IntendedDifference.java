@@ -2,14 +2,9 @@ package io.throughline.conformance;
 
 /** How a grid is meant to differ from stock members without a store. Each allowance in the differential test names one of these. */
 enum IntendedDifference {
-    MEMORY_IS_A_CACHE(
-            "Unless the map is plain, memory is only a cache. `evict`, `evictAll`, `destroy`, `putTransient`, and a time to live without"
-                    + " `entry-ttl: row` change no row. `getEntryView`, `localKeySet` and the events `loaded`, `evicted` and"
-                    + " `expired` describe memory. An entry that only leaves memory does not reach `interceptRemove`."),
-    BLIND_WRITES(
-            "`set` and `delete` do not read the row, unless the map is plain or has an interceptor. If the entry is not"
-                    + " in memory, listeners hear `added` instead of `updated`, and nothing of a `delete`."),
-    FULLER_DELETES("Unless the map is plain, the event of a `delete` has the old value. Hazelcast leaves it out."),
+    ROWS_STAY("Unless the map is plain, `evict`, `evictAll`, `destroy` and `putTransient` change no row. Listeners hear"
+            + " nothing of such an eviction."),
+    NO_LIFETIMES("A map whose rows cannot expire refuses a time to live or a max-idle time with `EXPIRY_UNSUPPORTED`."),
     TRY_PUT("A `tryPut` that replaces a value is reported as `updated`. Hazelcast reports every `tryPut` as `added`."),
     SET_TTL("`setTtl` keeps the value. Hazelcast passes the stored value through `interceptPut` again."),
     LOCKING_READS(
@@ -44,8 +39,8 @@ enum IntendedDifference {
     boolean appliesTo(Setup setup) {
         return switch (this) {
             case TRY_PUT, OWN_WRITES -> true;
-            case MEMORY_IS_A_CACHE, FULLER_DELETES -> !setup.table().isPlain();
-            case BLIND_WRITES -> !setup.table().isPlain() && setup.interceptor() == Interceptor.NONE;
+            case ROWS_STAY -> !setup.table().isPlain();
+            case NO_LIFETIMES -> !setup.table().rowsExpire();
             case SET_TTL -> setup.interceptor() != Interceptor.NONE;
             case LOCKING_READS, INDEXED_INTERCEPTORS -> setup.interceptor() == Interceptor.BRACKETS;
             case OWN_KEYS -> setup.embedded() && setup.table().keyFormat().equals("any");

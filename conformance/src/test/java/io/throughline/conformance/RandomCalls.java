@@ -159,8 +159,8 @@ final class RandomCalls {
     }
 
     Call<HazelcastInstance> next() {
-        if (setup.table().isPlain() && random.nextInt(3) == 0) {
-            return ofPlainMap();
+        if (random.nextInt(3) == 0) {
+            return aboutMemory();
         }
         int kind = random.nextInt(setup.transactions() == Setup.Transactions.NONE ? 10 : 12);
         if (kind >= 10) {
@@ -175,31 +175,51 @@ final class RandomCalls {
 
     /** Returns a call that takes entries out of memory. Only the grid gets it. */
     Call<IMap<Object, Object>> eviction(Cluster grid) {
-        boolean plain = setup.table().isPlain();
+        boolean rowsStay = IntendedDifference.ROWS_STAY.appliesTo(setup);
         if (random.nextInt(4) == 0) {
             Choice<IMap<Object, Object>> all = new Choice<>(List.of());
-            all.tell("drop all copies", plain ? map -> grid.dropCopies(map.getName()) : IMap::evictAll);
+            all.tell("drop all copies", rowsStay ? IMap::evictAll : map -> grid.dropCopies(map.getName()));
             return all.any();
         }
         Object key = pick(keys);
         Choice<IMap<Object, Object>> calls = new Choice<>(List.of(key));
         calls.ask(
                 "drop the copy",
-                map -> plain
-                        ? Evictor.of(grid.member(0)).evict(map.getName(), key).join()
-                        : map.evict(key),
+                map -> Evictor.of(grid.member(0)).evict(map.getName(), key).join(),
                 key);
-        if (!setup.table().rowsExpire()) {
-            calls.tell("drop the copy by setTtl", map -> map.setTtl(key, 1, MILLISECONDS), key, "1 ms");
+        if (rowsStay) {
+            calls.ask("drop the copy by evict", map -> map.evict(key), key);
         }
         return calls.any();
     }
 
-    /** Returns one of the calls that other maps answer differently: {@link IntendedDifference#MEMORY_IS_A_CACHE}. */
-    private Call<HazelcastInstance> ofPlainMap() {
+    /** Returns a call that writes with a lifetime, for a map that must refuse it. */
+    Call<HazelcastInstance> withLifetime() {
+        Object key = pick(keys);
+        Object value = values.of(text());
+        EntryProcessor<Object, Object, String> processor = new Burst.SetFor(values, text(), 1);
+        Choice<IMap<Object, Object>> calls = new Choice<>(List.of(key));
+        calls.ask("put", map -> map.put(key, value, 1, HOURS), key, value, "1 h");
+        calls.tell("set", map -> map.set(key, value, 0, HOURS, 1, HOURS), key, value, "idle 1 h");
+        calls.ask("setTtl", map -> map.setTtl(key, 1, HOURS), key, "1 h");
+        calls.ask("executeOnKey", map -> map.executeOnKey(key, processor), key, processor);
+        calls.ask("executeOnKeys", map -> map.executeOnKeys(Set.of(key), processor), key, processor);
+        if (stock.getEntryView(key) == null) {
+            calls.ask("putIfAbsent", map -> map.putIfAbsent(key, value, 1, HOURS), key, value, "1 h");
+        }
+        if (setup.transactions() == Setup.Transactions.NONE || random.nextInt(4) > 0) {
+            return onMap(calls.any());
+        }
+        Choice<TransactionalMap<Object, Object>> steps = new Choice<>(List.of(key));
+        steps.ask("put", map -> map.put(key, value, 1, HOURS), key, value, "1 h");
+        return transaction(List.of(key), List.of(steps.any()), true);
+    }
+
+    /** Returns one of the calls that concern only memory in a map with an ordinary {@code MapStore}. */
+    private Call<HazelcastInstance> aboutMemory() {
         Object key = pick(keys);
         return switch (random.nextInt(10)) {
-            case 0, 1 -> onWholePlainMap(key);
+            case 0, 1 -> onWholeMemory(key);
             case 2, 3, 4 ->
                 onMap(new Call<>(
                         "getEntryView of each key",
@@ -211,15 +231,17 @@ final class RandomCalls {
         };
     }
 
-    private Call<HazelcastInstance> onWholePlainMap(Object key) {
+    private Call<HazelcastInstance> onWholeMemory(Object key) {
         String name = stock.getName();
         String cache = "cache" + random.nextLong();
         Predicate<Object, Object> filter = predicate();
         Choice<HazelcastInstance> calls = new Choice<>(List.of());
-        calls.tell(
-                "evictAll with a lock",
-                hazelcast -> whileLocked(key, hazelcast.getMap(name), hazelcast.getMap(name)::evictAll),
-                key);
+        if (!IntendedDifference.ROWS_STAY.appliesTo(setup)) {
+            calls.tell(
+                    "evictAll with a lock",
+                    hazelcast -> whileLocked(key, hazelcast.getMap(name), hazelcast.getMap(name)::evictAll),
+                    key);
+        }
         // The two clusters assign their partitions differently.
         calls.ask(
                 "localKeySet of all members",
@@ -251,16 +273,27 @@ final class RandomCalls {
     /** A time of 0 means none, and a negative one means the map's. */
     private Call<IMap<Object, Object>> withTimes(Object key) {
         Object value = values.of(text());
-        int ttl = pick(List.of(-1, 0, 2, 6));
-        int idle = pick(List.of(-1, 0, 3));
+        int ttl = hours(pick(List.of(-1, 0, 2, 6)));
+        int idle = hours(pick(List.of(-1, 0, 3)));
         Choice<IMap<Object, Object>> calls = new Choice<>(List.of(key));
-        calls.ask("evict", map -> map.evict(key), key);
         calls.ask("put", map -> map.put(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
         calls.ask("putIfAbsent", map -> map.putIfAbsent(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
         calls.tell("set", map -> map.set(key, value, ttl, HOURS), key, value, ttl);
-        calls.tell("putTransient", map -> map.putTransient(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
+        if (!IntendedDifference.ROWS_STAY.appliesTo(setup)) {
+            calls.ask("evict", map -> map.evict(key), key);
+            calls.tell(
+                    "putTransient",
+                    map -> map.putTransient(key, value, ttl, HOURS, idle, HOURS),
+                    key,
+                    value,
+                    ttl,
+                    idle);
+        }
         if (!IntendedDifference.SET_TTL.appliesTo(setup)) {
             calls.ask("setTtl", map -> map.setTtl(key, ttl, HOURS), key, ttl);
+        }
+        if (IntendedDifference.NO_LIFETIMES.appliesTo(setup)) {
+            return calls.any();
         }
         boolean byIdling = random.nextInt(5) == 0; // That takes the grid half a second.
         calls.tell(
@@ -275,6 +308,11 @@ final class RandomCalls {
                 key,
                 value);
         return calls.any();
+    }
+
+    /** Returns no lifetime where the map would refuse one. */
+    private int hours(int wanted) {
+        return IntendedDifference.NO_LIFETIMES.appliesTo(setup) ? Math.min(wanted, 0) : wanted;
     }
 
     private static String describe(@Nullable EntryView<Object, Object> view) {
@@ -296,7 +334,7 @@ final class RandomCalls {
     private Call<IMap<Object, Object>> onOneKey() {
         Object key = pick(keys);
         Object value = values.of(text());
-        Object set = values.of(text() + EventLog.BY_SET);
+        int ttl = hours(1);
         Object tried = values.of(text() + EventLog.BY_TRY_PUT);
         Object old = likelyValueOf(key);
         EntryProcessor<Object, Object, String> processor = processor();
@@ -305,19 +343,21 @@ final class RandomCalls {
         calls.ask("getAsync", map -> map.getAsync(key).toCompletableFuture().join(), key);
         calls.ask("containsKey", map -> map.containsKey(key), key);
         calls.ask("put", map -> map.put(key, value), key, value);
-        calls.ask("put", map -> map.put(key, value, 1, HOURS), key, value, "1 h");
+        calls.ask("put", map -> map.put(key, value, ttl, HOURS), key, value, ttl);
         calls.ask("tryPut", map -> map.tryPut(key, tried, 1, HOURS), key, tried);
-        calls.tell("set", map -> map.set(key, set), key, set);
+        calls.tell("set", map -> map.set(key, value), key, value);
         calls.ask("putIfAbsent", map -> map.putIfAbsent(key, value), key, value);
         calls.ask("replace", map -> map.replace(key, value), key, value);
         calls.ask("replace", map -> map.replace(key, old, value), key, old, value);
         calls.ask("remove", map -> map.remove(key), key);
         calls.ask("remove", map -> map.remove(key, old), key, old);
+        calls.ask(
+                "deleteAsync", map -> map.deleteAsync(key).toCompletableFuture().join(), key);
         calls.ask("tryRemove", map -> map.tryRemove(key, 1, HOURS), key);
         calls.tell("delete", map -> map.delete(key), key);
         calls.ask("executeOnKey", map -> map.executeOnKey(key, processor), key, processor);
         if (!IntendedDifference.SET_TTL.appliesTo(setup)) {
-            calls.ask("setTtl", map -> map.setTtl(key, 1, HOURS), key, "1 h");
+            calls.ask("setTtl", map -> map.setTtl(key, ttl, HOURS), key, ttl);
         }
         // A client repeats get and replace until they agree. With brackets they never do, on stock members either.
         if (setup.embedded() || setup.interceptor() != Interceptor.BRACKETS) {
@@ -397,10 +437,14 @@ final class RandomCalls {
             steps.add(inTransaction(key, used.add(key)));
         }
         steps.add(new Call<>("size()", List.of(), TransactionalMap::size));
-        boolean commits = random.nextInt(5) > 0;
+        return transaction(pair, steps, random.nextInt(5) > 0);
+    }
+
+    private Call<HazelcastInstance> transaction(
+            List<Object> touched, List<Call<TransactionalMap<Object, Object>>> steps, boolean commits) {
         return new Call<>(
                 steps.stream().map(Call::text).collect(joining("; ", "begin; ", commits ? "; commit" : "; rollback")),
-                pair,
+                touched,
                 hazelcast -> transact(
                         hazelcast,
                         commits,
@@ -454,7 +498,7 @@ final class RandomCalls {
         }
         if (!IntendedDifference.LOCKING_READS.appliesTo(setup)) {
             calls.ask("getForUpdate", map -> map.getForUpdate(key), key);
-            calls.ask("put", map -> map.put(key, value, 1, HOURS), key, value, "1 h");
+            calls.ask("put", map -> map.put(key, value, hours(1), HOURS), key, value, hours(1));
             calls.ask("remove", map -> map.remove(key), key);
             calls.ask("remove", map -> map.remove(key, old), key, old);
             if (firstUse || !IntendedDifference.OWN_WRITES.appliesTo(setup)) {

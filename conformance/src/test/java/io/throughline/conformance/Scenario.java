@@ -3,10 +3,10 @@ package io.throughline.conformance;
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.hazelcast.config.IndexType;
-import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.impl.HeapData;
@@ -14,6 +14,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
 import io.throughline.localpostgres.Shard;
+import io.throughline.mapstore.ErrorCode;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -66,7 +67,7 @@ final class Scenario {
 
     private Side sideOf(Cluster cluster) {
         HazelcastInstance hazelcast = setup.embedded() ? cluster.member(0) : cluster.client();
-        return new Side(hazelcast, hazelcast.getMap(setup.mapName(seed)), new EventLog(setup));
+        return new Side(hazelcast, hazelcast.getMap(setup.mapName(seed)), new EventLog());
     }
 
     void run() {
@@ -87,7 +88,7 @@ final class Scenario {
                     compareQueryCaches();
                 }
                 compareEvents();
-                if (setup.table().isPlain()) {
+                if (!IntendedDifference.ROWS_STAY.appliesTo(setup)) {
                     compareDestruction();
                 }
             });
@@ -113,9 +114,17 @@ final class Scenario {
             if (random.nextBoolean()) {
                 noted(calls.eviction(servers.cluster())).action().on(grid.map());
             }
+            if (IntendedDifference.NO_LIFETIMES.appliesTo(setup) && random.nextInt(8) == 0) {
+                expectRefusal(noted(calls.withLifetime()));
+            }
             RandomCalls.Call<HazelcastInstance> call = noted(calls.next());
             compare("answers to " + call.text(), call.answerOf(stock.hazelcast()), call.answerOf(grid.hazelcast()));
         }
+    }
+
+    /** Only the grid gets the call, so whatever it changes there shows as a difference later. */
+    private void expectRefusal(RandomCalls.Call<HazelcastInstance> call) {
+        assertThat(call.answerOf(grid.hazelcast())).as(call.text()).contains(ErrorCode.EXPIRY_UNSUPPORTED.name());
     }
 
     /** Each key gets a burst. A member combines only after it has looked for a table's triggers, so it may take more than that. */
@@ -155,7 +164,7 @@ final class Scenario {
     private Map<String, String> readRows() throws SQLException {
         Map<String, String> rows = new HashMap<>();
         String sql = "SELECT * FROM " + setup.table().schema() + ".entries WHERE map = ? AND value IS NOT NULL"
-                + (setup.table().isPlain() ? " AND (expires_at <= now()) IS NOT TRUE" : "");
+                + (setup.table().rowsExpire() ? " AND (expires_at <= now()) IS NOT TRUE" : "");
         for (Shard shard : servers.shards().shards()) {
             try (Connection connection = servers.shards().connect(shard.primary());
                     PreparedStatement query = connection.prepareStatement(sql)) {
@@ -202,7 +211,7 @@ final class Scenario {
 
     /** Hazelcast's query cache does not recognize a key that is an array. */
     private boolean hasQueryCache() {
-        return setup.table().isPlain() && !setup.table().keyFormat().equals("any");
+        return !setup.table().keyFormat().equals("any");
     }
 
     /** A query cache loses even the locked entries in a clear. The grid's gets them back when their copies are dropped. */
@@ -239,7 +248,6 @@ final class Scenario {
     }
 
     private void compareEvents() {
-
         for (Object key : keys) {
             compared = List.of(key);
             stock.map().put(key, setup.values().of(EventLog.LAST));
@@ -259,18 +267,10 @@ final class Scenario {
 
     /** Both lists end with the last event, so they differ before the shorter one ends. */
     private void compareEventsOf(Object key) {
-        boolean blind = IntendedDifference.BLIND_WRITES.appliesTo(setup);
         int next = 0;
         for (EventLog.Event expected : stock.events().of(key)) {
-            EventLog.Event heard = grid.events().of(key).get(next);
-            if (blind && expected.isOfDelete() && heard.type() != EntryEventType.REMOVED) {
-                continue;
-            }
-            next++;
-            boolean tellsLess = blind && expected.isMarked(EventLog.BY_SET) && heard.type() == EntryEventType.ADDED;
-            boolean tellsMore = (IntendedDifference.FULLER_DELETES.appliesTo(setup) && expected.isOfDelete())
-                    || (IntendedDifference.TRY_PUT.appliesTo(setup) && expected.isMarked(EventLog.BY_TRY_PUT));
-            if (tellsLess || tellsMore) {
+            EventLog.Event heard = grid.events().of(key).get(next++);
+            if (IntendedDifference.TRY_PUT.appliesTo(setup) && expected.isMarked(EventLog.BY_TRY_PUT)) {
                 compare("values of event " + next, expected.value(), heard.value());
             } else {
                 compare("contents of event " + next, expected, heard);
@@ -299,7 +299,7 @@ final class Scenario {
                 %3$s
                 To repeat it: mvn test -Pslow -pl conformance -am -Dtest=DifferentialTest \
                 -Dsurefire.failIfNoSpecifiedTests=false -Ddifferential.seed=%1$d
-                The calls on %4$s, of which only the grid got those that drop copies:
+                The calls on %4$s, of which only the grid got those that drop copies or must be refused:
                   %5$s
                 """.formatted(
                 seed, failure.getMessage(), setup, compared.isEmpty() ? "all keys" : Values.describe(compared), calls);

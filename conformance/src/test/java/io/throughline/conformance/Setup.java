@@ -67,7 +67,7 @@ record Setup(
         }
 
         boolean rowsExpire() {
-            return settings.equals(EXPIRING) || isPlain();
+            return !settings.equals(PERMANENT) && !settings.equals(KEPT);
         }
 
         /** Members refuse OBJECT for any and keep-for. With OBJECT, Hazelcast finds no two arrays equal. */
@@ -84,22 +84,25 @@ record Setup(
     }
 
     private static final String PLAIN = "semantics: plain";
+
+    /** With the rest of the shipped file, this is the default map of a new grid. */
     private static final String CACHE = "semantics: cache";
-    private static final String EXPIRING = CACHE + ", entry-ttl: row";
+
+    private static final String PERMANENT = CACHE + ", entry-ttl: memory";
     private static final String KEPT = CACHE + ", outside-writes: seen-at-once, keep-for: 1h";
     private static final String REFRESHED = CACHE + ", refresh-ahead: 0.5";
 
     /** Each table takes time to create, so these are only some of the combinations. */
     private static final List<Table> TABLES = List.of(
-            new Table("text", "text", CACHE),
-            new Table("text", "json", EXPIRING),
+            new Table("text", "text", PERMANENT),
+            new Table("text", "json", CACHE),
             new Table("long", "json", REFRESHED),
             new Table("long", "any", KEPT),
             new Table("integer", "binary", CACHE),
             new Table("uuid", "json", KEPT),
-            new Table("uuid", "any", EXPIRING),
-            new Table("any", "text", EXPIRING),
-            new Table("any", "any", CACHE),
+            new Table("uuid", "any", CACHE),
+            new Table("any", "text", CACHE),
+            new Table("any", "any", PERMANENT),
             new Table("text", "json", PLAIN),
             new Table("long", "any", PLAIN),
             new Table("any", "any", PLAIN));
