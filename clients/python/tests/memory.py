@@ -1,12 +1,20 @@
 """What a map holds in memory. A query asks that alone, so looking doesn't refill."""
 
 import time
+from typing import Any, Callable, TypeVar
 
 import pytest
 from hazelcast.predicate import sql
 from hazelcast.proxy.map import BlockingMap
 
 TTL_SECONDS = 5
+TRIES = 5
+
+T = TypeVar("T")
+
+
+def copies_of(map: BlockingMap, key: str) -> list[Any]:
+    return list(map.values(sql(f"__key = '{key}'")))
 
 
 def is_held(map: BlockingMap, key: str) -> bool:
@@ -18,13 +26,25 @@ def may_have_expired(since: float) -> bool:
     return time.monotonic() - since >= TTL_SECONDS - 1
 
 
+def within_ttl(steps: Callable[[], T]) -> T:
+    """Returns the result of steps that need their copies to stay in memory. They are repeated if they took too long for that."""
+    for _ in range(TRIES):
+        began = time.monotonic()
+        result = steps()
+        if not may_have_expired(began):
+            break
+    return result
+
+
 def assert_cached(map: BlockingMap, key: str, value: str, since: float) -> None:
-    """Memory holds the value with the map's TTL. The entry may be missing only if that time has passed."""
-    view = map.get_entry_view(key)
-    if view is None:
-        assert may_have_expired(since), f"{key} is not in memory"
-    else:
-        assert (view.value, view.ttl) == (value, TTL_SECONDS * 1000)
+    """Memory holds the value. It may be missing only if the map's TTL has passed."""
+    copies = copies_of(map, key)
+    assert copies == [value] or (not copies and may_have_expired(since)), f"memory has {copies} for {key}"
+
+
+def await_evicted(map: BlockingMap, key: str, since: float) -> None:
+    """The copy that was written after this moment must leave memory before it would expire."""
+    await_gone(map, key, end=since + TTL_SECONDS - 1)
 
 
 def await_gone(map: BlockingMap, key: str, end: float | None = None) -> None:

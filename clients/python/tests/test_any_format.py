@@ -110,7 +110,7 @@ KEYS = {
 @pytest.mark.parametrize("fresh", KEYS.values(), ids=KEYS)
 def test_members_and_the_client_find_a_key_in_the_same_row(patient: ResilientMap[Any], plain: BlockingMap, fresh: Any):
     key = fresh()
-    plain.set(key, "plain", ttl=600)
+    plain.set(key, "plain")
     assert patient.replace(key, "plain", "direct").applied
     assert patient.get(key).value == "direct"
     assert plain.get(key) == "direct"

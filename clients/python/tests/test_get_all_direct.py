@@ -1,6 +1,7 @@
 """get_all_direct reads the rows, whatever the members have in memory."""
 
 from conftest import fresh_key
+from memory import within_ttl
 from throughline import Reading, ServedBy
 
 
@@ -16,9 +17,10 @@ def test_many_keys_come_in_their_order_and_an_absent_one_is_none(open_resilient,
 
 def test_a_later_get_does_not_go_back_to_the_value_in_memory(open_resilient, kv, key):
     kv.set(key, "in the row")
-    kv.put_transient(key, "in memory", ttl=3600)
     resilient = open_resilient().map("kv")
 
-    assert resilient.get_all_direct([key])[key].value == "in the row"
-    assert resilient.get(key).value == "in the row"
-    assert kv.get(key) == "in memory"
+    def read_each_way() -> tuple[str, str, str]:
+        kv.put_transient(key, "in memory")
+        return resilient.get_all_direct([key])[key].value, resilient.get(key).value, kv.get(key)
+
+    assert within_ttl(read_each_way) == ("in the row", "in the row", "in memory")

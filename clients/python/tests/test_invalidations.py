@@ -247,7 +247,7 @@ def test_closing_waits_until_members_have_dropped_the_keys_that_found_no_room(
     monkeypatch.setattr(invalidations, "_MOST", 1)
     resilient, stock = open_resilient(fallback=PATIENT), client.get_map("kv")
     keys = [fresh_key() for _ in range(300)]
-    for put in [stock.put_transient(key, "only in memory", 600) for key in keys]:
+    for put in [stock.put_transient(key, "only in memory") for key in keys]:
         put.result()
 
     resilient._operations("kv")._invalidations.of_all(keys)
@@ -284,7 +284,7 @@ def test_members_drop_the_copies_of_many_keys(
         monkeypatch.setattr(evictor, "_ATTRIBUTE", "unknown")
     resilient, stock = open_resilient(fallback=PATIENT), client.get_map("kv")
     keys = [fresh_key() for _ in range(60)]
-    for put in [stock.put_transient(key, "only in memory", 600) for key in keys]:
+    for put in [stock.put_transient(key, "only in memory") for key in keys]:
         put.result()
     connections = resilient.hazelcast._context.connection_manager.active_connections
     partitions = resilient.hazelcast.partition_service

@@ -9,6 +9,7 @@ from hazelcast.proxy.map import BlockingMap
 from throughline import RefusedError, ResilientGrid
 
 from conftest import fresh_key
+from memory import within_ttl
 from shards import Shards
 
 DOCUMENTS = {
@@ -52,24 +53,23 @@ def test_predicates_see_the_documents_that_are_in_memory(documents: BlockingMap)
         fresh_key(): {"test": test, "name": name, "born": born, "at": {"city": city}}
         for name, born, city in [("Ada", 1815, "London"), ("Alan", 1912, "London"), ("Grace", 1906, "New York")]
     }
-    for key, person in people.items():
-        documents.set(key, HazelcastJsonValue(person), ttl=60)
+    ada = next(key for key, person in people.items() if person["name"] == "Ada")
 
     def names(predicate) -> list[str]:
         found = documents.values(and_(equal("test", test), predicate))
         return sorted(document.loads()["name"] for document in found)
 
-    assert names(greater("born", 1900)) == ["Alan", "Grace"]
-    assert names(less_or_equal("born", 1815)) == ["Ada"]
-    assert names(equal("at.city", "London")) == ["Ada", "Alan"]
-    assert names(sql("name LIKE 'A%' AND born > 1900")) == ["Alan"]
+    def store_and_query() -> list[list[str]]:
+        documents.put_all({key: HazelcastJsonValue(person) for key, person in people.items()})
+        in_london = equal("at.city", "London")
+        found = [names(each) for each in (greater("born", 1900), less_or_equal("born", 1815), in_london, sql("name LIKE 'A%' AND born > 1900"))]
+        # A query asks memory alone: what only the shard has, it doesn't find.
+        documents.evict(ada)
+        found.append(names(in_london))
+        documents.get(ada)
+        return [*found, names(in_london)]
 
-    # A query asks memory alone: what only the shard has, it doesn't find.
-    ada = next(key for key, person in people.items() if person["name"] == "Ada")
-    documents.evict(ada)
-    assert names(equal("at.city", "London")) == ["Alan"]
-    documents.get(ada)
-    assert names(equal("at.city", "London")) == ["Ada", "Alan"]
+    assert within_ttl(store_and_query) == [["Alan", "Grace"], ["Ada"], ["Ada", "Alan"], ["Alan"], ["Alan"], ["Ada", "Alan"]]
 
 
 def test_the_resilient_map_takes_a_dict_or_a_list(resilient: ResilientGrid, key: str):

@@ -119,7 +119,7 @@ def test_asyncio_has_the_same_calls(resilient: throughline.ResilientGrid, name: 
 def test_a_direct_write_evicts_the_key_from_its_member(open_resilient: Open, plain: BlockingMap, name: str):
     map = open_resilient(fallback={"cache-timeout": "30s"}).map(name)
     key = FRESH_KEY[name]()
-    plain.set(key, "old", ttl=600)
+    plain.set(key, "old")
     assert map.replace(key, "old", "new").applied
     assert plain.get(key) == "new"
 

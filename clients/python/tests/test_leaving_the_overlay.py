@@ -11,7 +11,7 @@ def test_a_read_does_not_go_back_to_an_older_value(open_resilient, kv, key):
     resilient = open_resilient(fallback={"cache-timeout": "30s", "overlay": "3s"}).map("kv")
     resilient.get(fresh_key())
     kv.set(key, "new")
-    kv.put_transient(key, "old", ttl=60)
+    kv.put_transient(key, "old")
     # A condition that fails puts its key into the overlay, and evicts nothing.
     assert not resilient.put_if_absent(key, "other").applied
 

@@ -14,7 +14,7 @@ from throughline.failures import Patience
 
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
-from memory import await_gone
+from memory import await_evicted
 from patience import PATIENCE, direct_timeout_only_if, no_direct_timeout
 from shards import Shards
 from tcp_proxy import TcpProxy
@@ -160,18 +160,20 @@ def test_the_key_of_an_unknown_write_is_evicted_after_its_cutoff(map, kv, proxy,
     # The test decides when the failure is reported, so that it can cache the key between the two evictions.
     reports: SimpleQueue[Callable[[], None]] = SimpleQueue()
     with patch.object(Patience, "is_over", lambda _: proxy._held is not None), ThreadPoolExecutor(1) as thread:
-        kv.set(key, "old", ttl=600)
+        sent = time.monotonic()
+        kv.set(key, "old")
         with patch.object(HeldFailures, "report_at", lambda _, moment, report: reports.put(report)):
             call = thread.submit(map.remove, key)
             report = reports.get(timeout=PATIENCE)
         try:
-            await_gone(kv, key)
-            kv.set(key, "old", ttl=600)
+            await_evicted(kv, key, since=sent)
+            sent = time.monotonic()
+            kv.set(key, "old")
         finally:
             report()
         assert isinstance(call.exception(60), throughline.UnknownOutcomeError)
 
-    await_gone(kv, key)
+    await_evicted(kv, key, since=sent)
 
 
 def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(

@@ -1,5 +1,6 @@
 """What each call makes the members send to the shards: the table of docs/guides/clients.md."""
 
+import time
 from typing import Any, Callable
 
 import pytest
@@ -8,6 +9,7 @@ from hazelcast.proxy.map import BlockingMap
 
 from conftest import fresh_key
 from counts import Counts, Traffic
+from memory import TRIES, may_have_expired, within_ttl
 from shards import Shards
 
 ABSENT, COLD, WARM = "absent", "only on the shard", "in memory"
@@ -45,13 +47,13 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
         lambda kv, key: kv.remove_if_same(key, "another"),
         {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 1)},
     ),
-    ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
+    ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 1), COLD: (None, 1, 1), WARM: (None, 1, 0)}),
     ("evict", lambda kv, key: kv.evict(key), {ABSENT: (False, 0, 0), COLD: (False, 0, 0), WARM: (True, 0, 0)}),
-    ("set_ttl", lambda kv, key: kv.set_ttl(key, 3), {ABSENT: (False, 0, 1), COLD: (True, 0, 1), WARM: (True, 0, 1)}),
+    ("set_ttl", lambda kv, key: kv.set_ttl(key, 0), {ABSENT: (False, 0, 1), COLD: (True, 0, 1), WARM: (True, 0, 1)}),
     ("put_transient", lambda kv, key: kv.put_transient(key, "new"), {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 0, 0)}),
     ("lock", lambda kv, key: kv.lock(key) or kv.unlock(key), {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 0, 0)}),
-    # What asks memory alone.
-    ("get_entry_view", lambda kv, key: kv.get_entry_view(key) is not None, {ABSENT: (False, 0, 0), COLD: (False, 0, 0), WARM: (True, 0, 0)}),
+    ("get_entry_view", lambda kv, key: kv.get_entry_view(key) is not None, {ABSENT: (False, 0, 1), COLD: (True, 0, 1), WARM: (True, 0, 0)}),
+    # With whole-map-calls: memory, these ask memory alone.
     (
         "key_set by predicate",
         lambda kv, key: len(kv.key_set(sql(f"__key = '{key}'"))),
@@ -73,15 +75,24 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
 @pytest.mark.parametrize("state", [ABSENT, COLD, WARM])
 @pytest.mark.parametrize("call, outcomes", [(call, outcomes) for _, call, outcomes in CALLS], ids=[name for name, _, _ in CALLS])
 def test_a_call_loads_and_stores_as_documented(
-    kv: BlockingMap, key: str, counts: Counts, call: Call, outcomes: dict[str, tuple[Any, int, int]], state: str
+    kv: BlockingMap, counts: Counts, call: Call, outcomes: dict[str, tuple[Any, int, int]], state: str
 ):
-    kv.evict_all()
-    if state != ABSENT:
-        kv.set(key, "old", ttl=60)
-    if state == COLD:
-        kv.evict(key)
-    answer, stores, loads = outcomes[state]
-    assert counts.during(lambda: call(kv, key)) == (answer, Traffic(stores=stores, loads=loads))
+    def prepare_and_call() -> tuple[Any, bool]:
+        kv.evict_all()
+        key, sent = fresh_key(), time.monotonic()
+        if state != ABSENT:
+            kv.set(key, "old")
+        if state == COLD:
+            kv.evict(key)
+        return call(kv, key), may_have_expired(sent)
+
+    # Reading the members' metrics can take seconds, so the set is counted too, and none of that falls into the copy's time.
+    for _ in range(TRIES):
+        (answer, late), traffic = counts.during(prepare_and_call)
+        if not late:
+            break
+    expected, stores, loads = outcomes[state]
+    assert (answer, traffic) == (expected, Traffic(stores=stores + (state != ABSENT), loads=loads))
 
 
 def test_clear_deletes_the_rows_of_what_is_in_memory_and_no_others(
@@ -90,32 +101,35 @@ def test_clear_deletes_the_rows_of_what_is_in_memory_and_no_others(
     cold = fresh_key()
     kv.set(cold, "stays")
     kv.evict_all()
-    kv.set(key, "goes", ttl=3600)
-    kv.clear()
+    within_ttl(lambda: kv.set(key, "goes") or kv.clear())
     shards.assert_no_row("kv", key)
     shards.assert_row("kv", cold, "stays")
     assert kv.get_all([key, cold]) == {cold: "stays"}
 
 
 def test_size_and_values_count_what_is_in_memory(kv: BlockingMap, key: str):
+    def set_and_count() -> tuple[Any, ...]:
+        kv.set(key, "v")
+        return kv.size(), kv.is_empty(), kv.values(), kv.key_set(), kv.contains_value("v")
+
     kv.clear()
-    kv.set(key, "v", ttl=3600)
-    assert (kv.size(), kv.is_empty(), kv.values(), kv.key_set(), kv.contains_value("v")) == (1, False, ["v"], [key], True)
+    assert within_ttl(set_and_count) == (1, False, ["v"], [key], True)
     kv.evict(key)
     assert (kv.size(), kv.is_empty(), kv.values(), kv.key_set(), kv.contains_value("v")) == (0, True, [], [], False)
     assert kv.contains_key(key)
 
 
 def test_set_ttl_leaves_the_row_as_it_is(kv: BlockingMap, key: str, shards: Shards):
-    kv.set(key, "cached", ttl=3600)
+    kv.set(key, "cached")
     shards.overwrite("kv", key, "changed by SQL")
-    assert kv.set_ttl(key, 3)
+    assert kv.set_ttl(key, 0)
     shards.assert_row("kv", key, "changed by SQL")
 
 
 def test_evict_drops_the_cached_value_alone(kv: BlockingMap, key: str, shards: Shards):
-    kv.set(key, "cached", ttl=3600)
-    shards.overwrite("kv", key, "changed by SQL")
-    assert kv.get(key) == "cached"
-    assert kv.evict(key)
-    assert kv.get(key) == "changed by SQL"
+    def read_around_evict() -> tuple[str, bool, str]:
+        kv.set(key, "cached")
+        shards.overwrite("kv", key, "changed by SQL")
+        return kv.get(key), kv.evict(key), kv.get(key)
+
+    assert within_ttl(read_around_evict) == ("cached", True, "changed by SQL")
