@@ -5,7 +5,6 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.OwnTimes;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -51,8 +50,7 @@ public final class Circumstances {
 
     /** Returns how far this operation may be behind, if it may be behind at all, ns. */
     long stalenessOf(Operation operation) {
-        long inMemory = OwnTimes.isLasting(operation.key()) ? staleness - TTL + OwnTimes.LASTING : staleness;
-        return clockShifted.test(operation) ? inMemory + LONGEST_JUMP : inMemory;
+        return clockShifted.test(operation) ? staleness + LONGEST_JUMP : staleness;
     }
 
     /** If an embedded member dies during a two-phase commit, another member commits all its keys again. */

@@ -20,9 +20,6 @@ final class UnknownWrites {
     private final List<Operation> acknowledged;
     private final List<Operation> removalsThatMayMiss;
 
-    /** An old value with a time to live of its own can hide the row for longer than the map's time to live. */
-    private final boolean hasOwnTimesToLive;
-
     UnknownWrites(List<Operation> history, Circumstances circumstances) {
         this.circumstances = circumstances;
         this.writes = history.stream().filter(UnknownWrites::mayHaveWritten).toList();
@@ -31,8 +28,6 @@ final class UnknownWrites {
                 .sorted(Comparator.comparingLong(Operation::completed))
                 .toList();
         this.removalsThatMayMiss = history.stream().filter(this::mayMiss).toList();
-        this.hasOwnTimesToLive =
-                !new Ends(history).areNone() || history.stream().anyMatch(each -> each.call() == Call.SET_LASTING);
     }
 
     static boolean mayHaveWritten(Operation operation) {
@@ -102,7 +97,7 @@ final class UnknownWrites {
     long lastMoment(Operation unknown) {
         long settled = settledBy(unknown).map(Operation::completed).orElse(Step.NEVER_OVER);
         long abandoned = circumstances.abandoned().applyAsLong(unknown);
-        return unknown.kind().isResilientMap() || abandoned == Step.NEVER_OVER || hasOwnTimesToLive
+        return unknown.kind().isResilientMap() || abandoned == Step.NEVER_OVER
                 ? settled
                 : Math.min(settled, abandoned + circumstances.stalenessOf(unknown));
     }

@@ -108,12 +108,8 @@ public final class MapCalls implements GridCalls {
                         TimeUnit.NANOSECONDS);
                 yield request.actions();
             }
-            case SET_LASTING -> {
-                map.set(key, values.value(((Action.Put) action).value()), OwnTimes.LASTING, TimeUnit.NANOSECONDS);
-                yield request.actions();
-            }
             case SET_TTL -> {
-                map.setTtl(key, 1, TimeUnit.SECONDS);
+                map.setTtl(key, 0, TimeUnit.SECONDS);
                 yield request.actions();
             }
             case EVICT -> {

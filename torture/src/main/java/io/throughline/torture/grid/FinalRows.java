@@ -83,6 +83,7 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
                                     readRows(
                                             connection,
                                             map,
+                                            config.map(map.text()).orElseThrow().rowsExpire(),
                                             decoder,
                                             schemas,
                                             values,
@@ -136,15 +137,14 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
     private static void readRows(
             Connection connection,
             MapName map,
+            boolean rowsExpire,
             RowDecoder ofRun,
             LongPredicate schemas,
             Map<String, Optional<String>> values,
             BiConsumer<String, Instant> ends)
             throws SQLException {
         RowDecoder decoder = ofRun.of(map);
-        String endColumn = map == MapName.TIMED || map == MapName.PLAIN || map == MapName.HOT_PLAIN
-                ? "expires_at"
-                : "NULL::timestamptz";
+        String endColumn = rowsExpire ? "expires_at" : "NULL::timestamptz";
         String table =
                 map == MapName.ORDERS ? OrdersTable.entries(ofRun.formats().keys()) : map.text() + ".entries";
         String served = map != MapName.ORDERS && RoutesTable.read(connection).isPresent() ? SERVED : "true";

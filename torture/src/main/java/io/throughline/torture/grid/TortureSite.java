@@ -31,9 +31,12 @@ final class TortureSite implements MemberSite, AutoCloseable {
     private static final String THROUGHLINE_YAML = """
             # --- From here on it is yours.
             undeclared-maps: refuse
+            entry-ttl: row
+            # Some maps grow to hundreds of thousands of rows, which each removeAll would search.
+            whole-map-calls: memory
             maps:
               kv: {%1$s%5$s}
-              timed: {%1$s, entry-ttl: row, whole-map-calls: stored}
+              timed: {%1$s, whole-map-calls: stored}
               orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
               masked: {%1$s%5$s}
               plain: {%1$s, semantics: plain}

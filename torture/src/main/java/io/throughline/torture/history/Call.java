@@ -23,6 +23,7 @@ public enum Call {
     ONE_PHASE_XA_TRANSACTION("one-phase XA transaction"),
     /** A transaction that writes and is rolled back. */
     ROLLBACK("rollback"),
+    /** Gives the entry no time to live, which every map accepts. Where rows can expire, that is written to the row. */
     SET_TTL("setTtl"),
     EVICT("evict"),
     /** Destroys the whole map, which keeps its rows. */
@@ -32,10 +33,8 @@ public enum Call {
     /** Takes a lock, which its thread holds through other calls. */
     TAKE_LOCK("take lock"),
     RELEASE_LOCK("release lock"),
-    /** A {@code set} with {@link OwnTimes#MAX_IDLE} on a plain map. */
+    /** A {@code set} with {@link OwnTimes#MAX_IDLE}. */
     SET_MAX_IDLE("with max-idle"),
-    /** A {@code set} with the time to live {@link OwnTimes#LASTING} on a cache map, whose row does not expire. */
-    SET_LASTING("with a long time in memory"),
     /** Reads the memory of the backup that would take the key's partition over. */
     READ_BACKUP("backup"),
     SIZE("size"),

@@ -6,9 +6,9 @@ import java.util.Set;
 
 /** The maps of the tortured grid. They use different SQL, so a run covers all of them. */
 public enum MapName {
-    /** Has the default settings. */
+    /** Is a cache map whose rows can expire, as in a new grid. With {@code --keep-for}, they cannot. */
     KV,
-    /** Has {@code entry-ttl: row} and {@code whole-map-calls: stored}. */
+    /** Has the settings of a new grid's map in every run, so its whole-map calls read the rows. */
     TIMED,
     /** Stands in front of a user's own table. Its values are JSON in every run, and its key has one column or two. */
     ORDERS,

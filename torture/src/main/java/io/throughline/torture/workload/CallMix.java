@@ -101,7 +101,7 @@ final class CallMix {
             many(5, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE),
             one(10, Call.EVICT, Verb.KEEP));
 
-    /** For a plain map, where {@code setTtl} would end the entry. */
+    /** For a plain map, where {@code evict} removes the entry. */
     static final CallMix PLAIN = new CallMix(
             4,
             one(35, Call.SINGLE, Verb.GET, Verb.PUT, Verb.SWAP, Verb.CREATE, Verb.REMOVE),
@@ -109,6 +109,7 @@ final class CallMix {
             many(10, Call.PUT_ALL, Verb.PUT),
             many(20, Call.EXECUTE_ON_KEYS, Verb.GET, Verb.CREATE, Verb.SWAP, Verb.REMOVE),
             many(5, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE),
+            one(5, Call.SET_TTL, Verb.KEEP),
             one(15, Call.EVICT, Verb.REMOVE));
 
     /** Increments of few keys, so that a {@code destroy} meets some that wait for each other. */

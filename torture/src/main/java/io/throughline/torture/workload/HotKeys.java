@@ -53,16 +53,14 @@ final class HotKeys {
                     group,
                     random,
                     () -> random.nextBoolean()
-                            ? new Action.Put(fresh.get(), ttlMillis(group, random))
+                            ? new Action.Put(fresh.get(), ttlMillis(random))
                             : new Action.Swap(null, fresh.get()));
         }
     }
 
     /** The times outlast every run, because a hot key is never absent. They differ, so that a row's end tells which write has set it. */
-    private static long ttlMillis(String group, Random random) {
-        return mapOf(group) == MapName.HOT_PLAIN && random.nextInt(4) > 0
-                ? TimeUnit.DAYS.toMillis(10 + random.nextInt(100))
-                : Action.PERMANENT;
+    private static long ttlMillis(Random random) {
+        return random.nextInt(4) > 0 ? TimeUnit.DAYS.toMillis(10 + random.nextInt(100)) : Action.PERMANENT;
     }
 
     static void counter(Hands hands, String group, Random random) {

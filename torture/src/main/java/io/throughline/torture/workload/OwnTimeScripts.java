@@ -18,11 +18,13 @@ final class OwnTimeScripts {
     /** This many reads outlast both the max-idle time and the map's time to live. */
     private static final int READS = 8;
 
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
     private OwnTimeScripts() {}
 
     /** Keeps half of the entries alive by reading them, and looks at each half once more when it must have expired. */
-    static void idle(Stage stage) {
-        ScriptKeys keys = ScriptKeys.of(stage, Workload.IDLE, "entry", KEYS);
+    static void idle(Stage stage, Workload kind) {
+        ScriptKeys keys = ScriptKeys.of(stage, kind, "entry", KEYS);
         keys.putEach(stage.stock(), Call.SET_MAX_IDLE);
         keepReading(stage, keys.firstHalf());
         keys.secondHalf().getEach(stage.stock());
@@ -31,12 +33,12 @@ final class OwnTimeScripts {
         }
     }
 
-    /** Changes the rows of entries that would stay in memory, so that only an eviction can show the change to the reader. */
+    /** Changes the rows of fresh copies, so that for seconds only an eviction can show the change to the reader. */
     static void lasting(Stage stage, Random random) {
         ScriptKeys keys = ScriptKeys.of(stage, Workload.LASTING, "entry", KEYS);
-        keys.putEach(stage.stock(), Call.SET_LASTING);
+        keys.each(stage.stock(), Call.SINGLE, () -> new Action.Put(stage.fresh(), DAY_MILLIS));
         List<Hands> writers = stage.resilient();
-        if (stage.pause(BETWEEN_READS.multipliedBy(random.nextInt(READS))) && !writers.isEmpty()) {
+        if (stage.pause(BETWEEN_READS.multipliedBy(random.nextInt(2))) && !writers.isEmpty()) {
             Hands writer = writers.get(random.nextInt(writers.size()));
             keys.firstHalf().putAll(writer, Call.PUT_ALL_DIRECT);
             keys.secondHalf().each(writer, Call.SINGLE, Action.Remove::new);

@@ -61,10 +61,11 @@ public enum Workload {
     PLAIN_BULK("plain-bulk", Turn.PLAIN, MapName.PLAIN),
     /** A client listens to the plain map, and has a query cache of it. These keys are soon left alone, so that the cache must catch up. */
     WATCHED("watched", Turn.WRITE, MapName.PLAIN),
-    /** Only {@link OwnTimeScripts} use these two kinds. */
+    /** Only {@link OwnTimeScripts} use these three kinds. */
     IDLE("idle", Turn.READ, MapName.PLAIN),
-    /** A long time to live changes how its whole partition is evicted, so these entries stay out of the map with the default settings. */
-    LASTING("lasting", Turn.READ, MapName.CARTS),
+    TIMED_IDLE("timed-idle", Turn.READ, MapName.TIMED),
+    /** The plain map keeps its copies for 5 s, whatever {@code --ttl} says. */
+    LASTING("lasting", Turn.READ, MapName.PLAIN),
     DESTROYED("destroyed", Users.STOCK, Turn.DESTROYED, MapName.DESTROYED),
     /** A program that adds by SQL takes part. */
     TABLE_COUNTER("table-count", Users.WITH_SQL, Turn.INCREMENT, MapName.ORDERS),
@@ -181,15 +182,19 @@ public enum Workload {
 
     /** Whether a script uses these keys, in place of the clients' random turns. */
     public boolean isScripted() {
-        return this == IDLE || this == LASTING;
+        return hasMaxIdle() || this == LASTING;
+    }
+
+    public boolean hasMaxIdle() {
+        return this == IDLE || this == TIMED_IDLE;
     }
 
     /** Starts the script of these keys, which repeats until the run ends. */
     public void play(Stage stage, Random random) {
         stage.play(prefix, () -> {
             while (stage.pause(Duration.ZERO)) {
-                if (this == IDLE) {
-                    OwnTimeScripts.idle(stage);
+                if (hasMaxIdle()) {
+                    OwnTimeScripts.idle(stage, this);
                 } else {
                     OwnTimeScripts.lasting(stage, random);
                 }
