@@ -74,14 +74,18 @@ record ClientSessions(
         }
     }
 
+    /** The sessions are listed before the login is chosen, so that a client that connects in between cannot be beyond its rights. */
     void end() {
-        try (Connection connection = connectToEnd()) {
-            String backends = String.join(",", Queries.column(connection, "SELECT pid" + CLIENTS, memberRole()));
-            await(
-                    connection,
-                    same -> Queries.column(same, "SELECT pg_terminate_backend(pid)" + LISTED, memberRole(), backends)
-                            .isEmpty(),
-                    "some of the backends " + backends + " have not ended");
+        try (Connection member = connect(config.database().credentials())) {
+            String backends = String.join(",", Queries.column(member, "SELECT pid" + CLIENTS, memberRole()));
+            try (Connection connection = connectToEnd()) {
+                await(
+                        connection,
+                        same -> Queries.column(
+                                        same, "SELECT pg_terminate_backend(pid)" + LISTED, memberRole(), backends)
+                                .isEmpty(),
+                        "some of the backends " + backends + " have not ended");
+            }
         } catch (SQLException e) {
             throw unfinished(SqlReason.of(e), e);
         }
