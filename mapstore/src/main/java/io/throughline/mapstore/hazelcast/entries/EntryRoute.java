@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.entries;
 
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.EntryView;
-import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.EntryViews;
 import com.hazelcast.map.impl.SimpleEntryView;
@@ -25,36 +24,21 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
-import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
-import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that keep the answers and events of a map from depending on what is in memory. */
 final class EntryRoute {
-
-    private static final Set<String> UNREADABLE = Stream.of(
-                    ErrorCode.ROW_DAMAGED,
-                    ErrorCode.SCHEMA_MISSING,
-                    ErrorCode.VALUE_TYPE,
-                    ErrorCode.VALUE_TOO_LARGE,
-                    ErrorCode.VALUE_TEXT_INVALID,
-                    ErrorCode.VALUE_JSON_INVALID)
-            .map(ErrorCode::name)
-            .collect(Collectors.toUnmodifiableSet());
 
     private EntryRoute() {}
 
@@ -91,7 +75,8 @@ final class EntryRoute {
         if (operation instanceof PlainOperations.Delete) {
             // A delete is stored even if it finds no row, so that no earlier write with an unknown outcome can appear
             // after it.
-            return step -> step == RemoveOpSteps.LOAD ? loadForEvent(step, DeleteOpSteps.DELETE, state) : step;
+            return step ->
+                    step == RemoveOpSteps.LOAD ? new LoadForEvent(RemoveOpSteps.DELETE, DeleteOpSteps.DELETE) : step;
         }
         if (operation instanceof GetEntryViewOperation && operation.getThreadId() != CopyEviction.THREAD_ID) {
             return step -> stepOfView(step, state);
@@ -124,34 +109,13 @@ final class EntryRoute {
                 step -> step == PutOpSteps.PROCESS
                         && state.getOldValue() == null
                         && !records(state).hasInterceptors(),
-                step -> loadForEvent(PutOpSteps.LOAD, step, state));
+                step -> new LoadForEvent(step, step));
         return step -> {
             if (step == PutOpSteps.STORE) {
                 state.setEntryEventType(state.getOldValue() == null ? EntryEventType.ADDED : EntryEventType.UPDATED);
             }
             return loading.inPlaceOf(step);
         };
-    }
-
-    /**
-     * A set or a delete loads only for its event and its answer, and must stay the way to get rid of a row that the map cannot hold. Such a row
-     * counts as absent.
-     */
-    private static IMapOpStep loadForEvent(IMapOpStep load, IMapOpStep ifAbsent, State state) {
-        return RoutedStep.waiting(
-                () -> {
-                    try {
-                        load.runStep(state);
-                    } catch (HazelcastException failure) {
-                        if (CodedMessage.of(failure)
-                                .filter(coded -> UNREADABLE.contains(coded.code()))
-                                .isEmpty()) {
-                            throw failure;
-                        }
-                        records(state).rowsChanged(List.of(state.getKey()));
-                    }
-                },
-                () -> state.getOldValue() == null ? ifAbsent : load.nextStep(state));
     }
 
     /** Hazelcast shows an evicted value to {@code interceptRemove}, but ignores the result. */

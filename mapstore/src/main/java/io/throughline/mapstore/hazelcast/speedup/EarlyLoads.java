@@ -13,6 +13,7 @@ import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
+import io.throughline.mapstore.hazelcast.entries.LoadForEvent;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,14 +75,14 @@ public final class EarlyLoads {
     }
 
     /**
-     * Queues the loads of a get, a getAll or a put. After each of these steps Hazelcast (5.7.0) goes on on the partition's thread.
+     * Queues the loads of a get, a getAll, a put, a set or a delete. After each of these steps Hazelcast (5.7.0) goes on on the partition's thread.
      *
      * @return what takes the step's place; null, and nothing is done, where the step needs a thread
      */
     @Nullable
     public Miss begin(Step<?> step, State state, Runnable operation) {
         boolean oneOfMany = step == GetAllOpSteps.LOAD_ALL;
-        if (!oneOfMany && step != GetOpSteps.LOAD && !isOfPlainPut(step, state)) {
+        if (!oneOfMany && step != GetOpSteps.LOAD && !(step instanceof LoadForEvent) && !isOfPlainPut(step, state)) {
             return null;
         }
         Collection<Data> keys = oneOfMany ? state.getKeysToLoad() : List.of(state.getKey());
@@ -182,7 +183,9 @@ public final class EarlyLoads {
                 state.setLoadedKeyAndOldValueWithTtlPairs(keysAndValues(state));
                 return;
             }
-            BiTuple<Object, Long> loaded = loaded(0, state);
+            BiTuple<Object, Long> loaded = hazelcasts instanceof LoadForEvent
+                    ? LoadForEvent.unlessUnreadable(state, () -> loaded(0, state))
+                    : loaded(0, state);
             state.setOldValue(loaded == null ? null : loaded.element1);
             if (hazelcasts == GetOpSteps.LOAD && loaded != null) {
                 state.setLoadedOldValueWithTtl(loaded);

@@ -134,7 +134,6 @@ public final class GatheredWrites {
                 || call.value().totalSize() > LARGEST_VALUE
                 || !records.takesGathered(call.key())
                 || !backups.covers(records.getMapContainer(), call.partition())
-                || (!call.returnsOldValue() && records.setsLoad())
                 || !InputCheck.accepts(call.key(), records)) {
             return null;
         }

@@ -18,6 +18,7 @@ import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.AtMostOnce;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.entries.LoadForEvent;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.HashSet;
 import java.util.Objects;
@@ -84,7 +85,8 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
             queued = true;
             key = arguments.key(call.key());
             PutOpSteps.READ.runStep(state);
-            if (state.getOldValue() != null || !call.returnsOldValue()) {
+            if (state.getOldValue() != null
+                    || !(call.returnsOldValue() || records().setsLoad())) {
                 beginStore();
                 return;
             }
@@ -116,7 +118,10 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
         awaited = null;
         return attempt(() -> {
             if (ended instanceof PendingLoad load) {
-                var row = records().getOldValueWithTtlTupleOrNull(store.value(load), state.getNow());
+                Object loaded = call.returnsOldValue()
+                        ? store.value(load)
+                        : LoadForEvent.unlessUnreadable(state, () -> store.value(load));
+                var row = records().getOldValueWithTtlTupleOrNull(loaded, state.getNow());
                 asStep(() -> state.setOldValue(row == null ? null : Serialization.forHazelcast(row.element1)));
                 beginStore();
             } else {

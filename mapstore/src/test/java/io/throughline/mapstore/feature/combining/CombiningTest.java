@@ -132,6 +132,8 @@ class CombiningTest {
 
     @Test
     void each_call_keeps_its_answer_event_and_backup_and_nothing_shows_before_the_commit() throws Exception {
+        // Beside a listener, a set of a key that is not in memory would have to load.
+        CachedCopies.setLasting(kv, neighbour, "m");
         UUID listener = listen();
         double before = grid.combinedWrites();
         duringTheCommit(
