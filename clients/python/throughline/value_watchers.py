@@ -26,10 +26,7 @@ WHERE oid = (SELECT to_regclass(%(table)s)) AND relkind = 'r' AND NOT (relispart
     WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (
       attnotnull OR typnotnull OR EXISTS (SELECT FROM pg_constraint WHERE contypid = atttypid)
       OR coalesce(nullif(typbasetype, 0), atttypid) NOT IN ('text'::regtype, 'bytea'::regtype, 'json'::regtype))))
-  AND NOT EXISTS (SELECT FROM pg_publication WHERE puballtables)
-  AND NOT EXISTS (SELECT FROM pg_publication_rel WHERE prrelid = entries.oid)
-  AND NOT EXISTS (SELECT FROM pg_publication_namespace WHERE pnnspid = relnamespace)
-  AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput')"""
+  AND current_setting('wal_level') <> 'logical'"""
 
 _ASK_AGAIN_SECONDS = 1
 

@@ -8,7 +8,7 @@ public final class ValueWatchers {
 
     /**
      * The query reads only catalogs, so it waits for no lock on the table. Foreign keys work by triggers. An index or a generated column can
-     * refuse a value as a constraint does. Of the plugins for logical decoding, only pgoutput goes by publications. The column of
+     * refuse a value as a constraint does. A logical slot may be on a standby, where the primary cannot see it. The column of
      * {@code value-format: any} is a domain. The indexes and constraints that are named here are those of {@code sql/expiry}, which accept
      * all writes of a member or none.
      */
@@ -28,10 +28,7 @@ public final class ValueWatchers {
                 WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (
                   attnotnull OR typnotnull OR EXISTS (SELECT FROM pg_constraint WHERE contypid = atttypid)
                   OR coalesce(nullif(typbasetype, 0), atttypid) NOT IN ('text'::regtype, 'bytea'::regtype, 'json'::regtype))))
-              AND NOT EXISTS (SELECT FROM pg_publication WHERE puballtables)
-              AND NOT EXISTS (SELECT FROM pg_publication_rel WHERE prrelid = entries.oid)
-              AND NOT EXISTS (SELECT FROM pg_publication_namespace WHERE pnnspid = relnamespace)
-              AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput')""".formatted(noTriggerButAMoves("entries.oid"));
+              AND current_setting('wal_level') <> 'logical'""".formatted(noTriggerButAMoves("entries.oid"));
 
     private ValueWatchers() {}
 

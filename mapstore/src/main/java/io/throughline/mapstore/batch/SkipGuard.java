@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a write from skipping overwritten values that a user's trigger, constraint or publication would have seen.
+ * Keeps a write from skipping overwritten values that a user's trigger, constraint or logical slot would have seen.
  *
  * <p>The catalog is read before every batch that skips values. All of those values have arrived by then, so no write that begins after a
  * {@code CREATE TRIGGER} escapes the trigger. The answer is remembered only to tell whether combining is worth a try.
@@ -72,7 +72,8 @@ public final class SkipGuard {
 
     private boolean ask(Connection connection, String table) throws SQLException {
         boolean allowed = false;
-        String reason = "a trigger, constraint, index, publication or the like must see every value";
+        String reason =
+                "the server has wal_level = logical, or a trigger, constraint, index or the like must see every value";
         try {
             allowed = ValueWatchers.noneOn(connection, table);
         } catch (SQLException failure) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -162,6 +163,36 @@ class ForeignReceiverTest {
             assertRefusedWithoutTheStandby("reporting (a logical subscriber)");
         } finally {
             primary.execute("reports", "DROP SUBSCRIPTION reporting");
+        }
+    }
+
+    /** The primary's catalog does not show such a slot. */
+    @Test
+    void a_logical_slot_on_a_standby_gets_every_value_of_a_hot_key() {
+        String database = grid.database();
+        CompletableFuture<?> slot = CompletableFuture.runAsync(
+                () -> standby.one(database, "SELECT pg_create_logical_replication_slot('values', 'test_decoding')"));
+        await().until(() -> primary.one("SELECT pg_log_standby_snapshot()") != null && slot.isDone());
+        slot.join();
+        try {
+            grid.map("kv").set("hot", "warm");
+            IntStream.range(0, 200)
+                    .mapToObj(number -> grid.map("kv")
+                            .setAsync("hot", "hot value " + number)
+                            .toCompletableFuture())
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            String written = primary.one("SELECT pg_current_wal_flush_lsn()");
+            await().until(() -> standby.one("SELECT pg_last_wal_replay_lsn() >= '" + written + "'")
+                    .equals("t"));
+
+            assertThat(
+                            standby.one(
+                                    database,
+                                    "SELECT count(*) FROM pg_logical_slot_get_changes('values', NULL, NULL) WHERE data LIKE '%hot value%'"))
+                    .isEqualTo("200");
+        } finally {
+            standby.execute(database, "SELECT pg_drop_replication_slot('values')");
         }
     }
 

@@ -267,9 +267,6 @@ class CombiningTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "CREATE PUBLICATION watching FOR TABLE kv.entries",
-                "CREATE PUBLICATION watching FOR TABLES IN SCHEMA kv",
-                "CREATE PUBLICATION watching FOR ALL TABLES",
                 "CREATE RULE watching AS ON DELETE TO kv.entries DO ALSO NOTIFY watching",
                 "CREATE UNIQUE INDEX ON kv.entries (value) WHERE key = 'none'",
                 "ALTER TABLE kv.entries ADD CHECK (length(entries::text) > 0)",
