@@ -19,6 +19,7 @@ from hazelcast.errors import HazelcastError
 from hazelcast.proxy.map import BlockingMap
 from shards import Shards
 from test_key_formats import eventually
+from test_listeners import events_of
 from test_stalled_member import owner
 from throughline import Decision, Reading, RefusedError, ResilientMap, ServedBy
 
@@ -273,3 +274,10 @@ def test_a_format_that_is_not_the_tables_is_refused(open_resilient: Open, name: 
 def test_a_little_endian_client_is_refused(grid: GridUnderTest):
     with pytest.raises(throughline.SettingsError, match="little-endian"):
         throughline.connect(grid.settings_file, grid.members, is_big_endian=False)
+
+
+def test_listeners_hear_the_objects_of_direct_writes(patient: ResilientMap[Any], plain: BlockingMap, key: str):
+    with events_of(plain, key) as events:
+        patient.put_if_absent(key, 1)
+        patient.replace(key, 1, [2])
+        assert [events.next(), events.next()] == [("added", key, 1, None), ("updated", key, [2], 1)]

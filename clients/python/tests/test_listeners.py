@@ -12,6 +12,7 @@ from hazelcast.proxy.map import BlockingMap
 
 from memory import await_gone, may_have_expired
 from patience import PATIENCE
+from throughline import ResilientGrid
 
 
 class Events:
@@ -90,3 +91,23 @@ def test_expiry_and_refill_have_their_events(documents: BlockingMap, key: str):
         assert documents.get(key) == document
         assert events.next(with_expiry=True) == ("expired", key, None, document)
         assert events.next(with_expiry=True) == ("loaded", key, document, None)
+
+
+def test_each_direct_write_has_its_event(kv: BlockingMap, patient_grid: ResilientGrid, key: str):
+    resilient = patient_grid.map("kv")
+    with events_of(kv, key) as events:
+        resilient.remove(key)
+        resilient.put_if_absent(key, "one")
+        resilient.put_if_absent(key, "not absent")
+        resilient.replace(key, "one", "twö")
+        resilient.put_all_direct({key: "three"})
+        resilient.remove(key)
+        resilient.remove(key)
+        resilient.put_all_direct({key: "four"})
+        assert [events.next() for _ in range(5)] == [
+            ("added", key, "one", None),
+            ("updated", key, "twö", "one"),
+            ("updated", key, "three", None),
+            ("removed", key, None, None),
+            ("added", key, "four", None),
+        ]

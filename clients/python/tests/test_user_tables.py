@@ -22,6 +22,7 @@ from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
 from hazelcast.serialization.api import CompactSerializer
 from patience import PATIENCE
+from test_listeners import events_of
 from test_shared_commits import piling_up
 from throughline import (
     RefusedError,
@@ -715,3 +716,16 @@ def test_a_plain_client_reads_and_writes_compact_records(shop):
         assert records.get(1) == Record("Ada", 1)
     finally:
         client.shutdown()
+
+
+def test_listeners_hear_the_rows_that_direct_writes_leave(resilient, key):
+    records = resilient.map("customers")
+    with events_of(resilient.hazelcast.get_map("customers").blocking(), key) as events:
+        records.remove(key)
+        records.put_all_direct({key: value(name="a")})
+        kind, _, row, _ = events.next()
+        assert (kind, row.loads()["shout"]) == ("added", "A")
+        records.put_all_direct({key: value(name="b")})
+        assert events.next()[0] == "updated"
+        records.remove(key)
+        assert events.next() == ("removed", key, None, None)

@@ -145,7 +145,11 @@ class Batch:
             if self._shard.settled(copy, reply, found, sent.patience):
                 # An interceptor must see every value. It may have seen the one that was sent, if a member has stored that.
                 covers_skipped = reply.not_before >= deadline - 1 and not reply.left_to_members
-                self.fates.update(dict.fromkeys(row.writes if covers_skipped else [sent], Fate.WRITTEN))
+                # The first of the writes has met the old row, and each other one has met what a write of the same kind leaves.
+                had_entry = sent.sending.had_entry
+                for write in sorted(row.writes, key=lambda each: each.write.number) if covers_skipped else [sent]:
+                    write.sending.had_entry, had_entry = had_entry, write.write.value is not None
+                    self.fates[write] = Fate.WRITTEN
         except ThroughlineError as error:
             self.fates[sent] = error
 

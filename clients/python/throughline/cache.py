@@ -84,7 +84,7 @@ class Cache:
         self._proxy._invalidate_cache(self._serialized(key))  # type: ignore[attr-defined]
         written.result()
 
-    def evict(self, key: Key) -> Future[None]:
+    def evict(self, key: Key) -> Future[bool]:
         return drop_copy(self._proxy, self._serialized(key))
 
     def _serialized(self, key: Key) -> Data:

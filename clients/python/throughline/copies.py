@@ -158,6 +158,12 @@ def verdict(
     return Verdict.ALTERED if skipped else Verdict.CHANGED
 
 
+def may_have_had_entry(write: DirectWrite, reply: Reply, deadline: int) -> bool:
+    """A row that takes a copy remembers it with an odd time if it had no entry."""
+    taken_now = reply.not_before == deadline and write.id in reply.attempts[:1]
+    return not taken_now or reply.attempts[1] % 2 == 0
+
+
 def _is_altered(write: DirectWrite, reply: Reply) -> bool:
     """The row of a user's table is expected to differ from the value."""
     if write.map.shape:

@@ -11,6 +11,7 @@ from hazelcast.protocol.client_message import (
     OutboundMessage,
     create_initial_buffer,
 )
+from hazelcast.protocol.codec.map_evict_codec import decode_response
 from hazelcast.proxy.map import MapFeatNearCache
 from hazelcast.serialization.bits import LONG_SIZE_IN_BYTES
 from hazelcast.serialization.data import Data
@@ -28,15 +29,15 @@ _MARK = "throughline-copy"
 _WHOLE_PARTITION = -(2**63) + 1_953_000_002
 
 
-def drop_copy(proxy: Any, key: Data, *, whole_partition: bool = False) -> Future[None]:
-    """Also drops the key from the proxy's Near Cache, as Hazelcast's evict does."""
+def drop_copy(proxy: Any, key: Data, *, whole_partition: bool = False) -> Future[bool]:
+    """Also drops the key from the proxy's Near Cache, as Hazelcast's evict does. The answer is true if the map has listeners."""
     drop_near_copy(proxy, key)
     frames = create_initial_buffer(REQUEST_HEADER_SIZE + LONG_SIZE_IN_BYTES, _MAP_EVICT)
     FixSizedTypesCodec.encode_long(frames, REQUEST_HEADER_SIZE, _WHOLE_PARTITION if whole_partition else thread_id())
     StringCodec.encode(frames, proxy.name)
     DataCodec.encode(frames, key)
     StringCodec.encode(frames, _MARK, True)
-    dropped: Future[None] = proxy._invoke_on_key(OutboundMessage(frames, False, True), key)
+    dropped: Future[bool] = proxy._invoke_on_key(OutboundMessage(frames, False, True), key, decode_response)
     return dropped
 
 

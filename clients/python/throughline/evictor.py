@@ -9,13 +9,14 @@ from uuid import UUID
 
 from hazelcast.future import Future
 from hazelcast.invocation import Invocation
-from hazelcast.protocol.builtin import DataCodec, StringCodec
+from hazelcast.protocol.builtin import ByteArrayCodec, DataCodec, StringCodec
 from hazelcast.protocol.client_message import (
     REQUEST_HEADER_SIZE,
     InboundMessage,
     OutboundMessage,
     create_initial_buffer,
 )
+from hazelcast.protocol.codec.map_evict_codec import decode_response
 from hazelcast.serialization.data import Data
 
 from throughline.copy_eviction import drop_copy, drop_near_copy
@@ -29,6 +30,9 @@ MOST_KEYS = 1024
 _ATTRIBUTE = "throughline.member-evictions"
 _REQUEST = 0x740200
 
+_NOTICE_ATTRIBUTE = "throughline.notices"
+_NOTICE = 0x740300
+
 
 class Evicted(IntEnum):
     """What a member says about each key. Any other number means that it has failed."""
@@ -36,6 +40,8 @@ class Evicted(IntEnum):
     FAILED = 0
     DONE = 1
     WAITING = 2
+    HEARD = 256
+    """It is done, and the map has listeners. No byte of an answer says so, but a further frame."""
 
 
 class Evictor:
@@ -77,9 +83,9 @@ class Evictor:
         return bool(self._context.config.smart_routing) and self._context.connection_manager.get_connection(member) is None
 
     def evict(self, key: Data) -> Future[Sequence[int]]:
-        return drop_copy(self._proxy, key).continue_with(lambda answer: answer.result() or [Evicted.DONE])
+        return drop_copy(self._proxy, key).continue_with(lambda answer: [Evicted.HEARD if answer.result() else Evicted.DONE])
 
-    def evict_partition_of(self, key: Data) -> Future[None]:
+    def evict_partition_of(self, key: Data) -> Future[bool]:
         return drop_copy(self._proxy, key, whole_partition=True)
 
     def evict_many(self, member: UUID | None, keys: Sequence[Data]) -> Future[Sequence[int]]:
@@ -92,6 +98,20 @@ class Evictor:
         answer: Future[Sequence[int]] = invocation.future
         return answer
 
+    def takes_notices(self, owner: UUID) -> bool:
+        """A member of an earlier release does not. Without a connection to the owner, any member may have to pass the notice on."""
+        is_connected = self._context.connection_manager.get_connection(owner) is not None
+        members = self._context.cluster_service.get_members()
+        return all(_NOTICE_ATTRIBUTE in member.attributes for member in members if member.uuid == owner or not is_connected)
+
+    def send_notice(self, partition: int, body: bytes) -> Future[bool]:
+        """The answer says whether the map has listeners."""
+        frames = create_initial_buffer(REQUEST_HEADER_SIZE, _NOTICE)
+        StringCodec.encode(frames, self.name)
+        ByteArrayCodec.encode(frames, body, True)
+        answer: Future[bool] = self._proxy._invoke_on_partition(OutboundMessage(frames, False), partition, decode_response)
+        return answer
+
 
 def request(map: str, keys: Sequence[Data]) -> OutboundMessage:
     frames = create_initial_buffer(REQUEST_HEADER_SIZE, _REQUEST)
@@ -101,6 +121,7 @@ def request(map: str, keys: Sequence[Data]) -> OutboundMessage:
     return OutboundMessage(frames, False, True)
 
 
-def outcomes(answer: InboundMessage) -> bytes:
+def outcomes(answer: InboundMessage) -> Sequence[int]:
     answer.next_frame()
-    return bytes(answer.next_frame().buf)
+    each = bytes(answer.next_frame().buf)
+    return [Evicted.HEARD if outcome == Evicted.DONE else outcome for outcome in each] if answer.has_next_frame() else each

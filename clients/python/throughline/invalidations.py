@@ -18,6 +18,7 @@ from hazelcast.serialization.data import Data
 from throughline.evictor import MOST_KEYS, Evicted, Evictor
 from throughline.futures import succeeded
 from throughline.member_answer import MemberAnswer
+from throughline.notices import Change, Notices
 from throughline.overlay import Overlay
 from throughline.partition_evictions import DENIED, PartitionEvictions
 from throughline.rows import Key
@@ -60,6 +61,7 @@ class _Eviction:
     until: float
     told: Future[None] | None = None
     has_failed: bool = False
+    changes: list[Change] = field(default_factory=list)
 
 
 @dataclass(eq=False)
@@ -129,30 +131,38 @@ class Invalidations:
         self._lock = threading.Lock()
         self._members: dict[UUID | None, _Member] = {}
         self._partitions = PartitionEvictions(evictor, overlay, clock)
+        self._notices = Notices(evictor, self._partitions.report_loss, clock)
         self._sweep_is_due = False
 
     @property
     def awaited(self) -> int:
         """How many answers may still come. Without a member, none can."""
         with self._lock:
-            unanswered = len(self._partitions) + sum(len(member.open) for member in self._members.values())
+            unanswered = len(self._partitions) + len(self._notices) + sum(len(member.open) for member in self._members.values())
         return unanswered if self._evictor.is_connected else 0
 
-    def of(self, key: Key) -> Future[None]:
+    def of(self, key: Key, changes: Sequence[Change] = ()) -> Future[None]:
         """From now on this client reads the key from its shard. Ends when the cache has been told, or will be told only of the partition."""
-        return self.of_all([key])[key]
+        return self.of_all([key], changes=changes)[key]
 
-    def of_all(self, keys: Collection[Key], awaited: Collection[Key] | None = None) -> dict[Key, Future[None]]:
-        """If only some keys are awaited, the futures of the others mean nothing."""
+    def of_all(self, keys: Collection[Key], awaited: Collection[Key] | None = None, changes: Sequence[Change] = ()) -> dict[Key, Future[None]]:
+        """If only some keys are awaited, the futures of the others mean nothing. A key's future also waits for the notice of its changes."""
         if not keys:
             return {}
         prepared = [(key, *self._evictor.prepare(key)) for key in keys]
         until = self._clock() + _PATIENCE_SECONDS
+        held: dict[Key, list[Change]] = {key: [] for key in keys}
+        for change in changes:
+            self._notices.hold(change, held[change.key])
         with self._lock:
             told = dict.fromkeys(keys, _NOT_AWAITED)
             for key, serialized, partition in prepared:
                 eviction = self._add(key, serialized, partition, until)
-                if eviction and (awaited is None or key in awaited):
+                if eviction is None:
+                    self._notices.add(serialized, partition, held[key])
+                    continue
+                eviction.changes += held[key]
+                if awaited is None or key in awaited:
                     told[key] = eviction.told = eviction.told or Future()
             calls = self._next_calls(list(self._members.values()))
         self._send(calls)
@@ -221,7 +231,7 @@ class Invalidations:
     def _settle(self, call: _Call, outcomes: Sequence[int]) -> None:
         """A key without an outcome has failed. If all have, the sweep sends the next call, because a call can fail at once."""
         member, now = call.member, self._clock()
-        ended = []
+        ended, is_heard = [], False
         with self._lock:
             if call.is_shared:
                 member.shared_call = None
@@ -231,10 +241,15 @@ class Invalidations:
                 for eviction in evictions:
                     if member.open.get(eviction) is not call:
                         continue  # It has been given up, or its partition has another owner, who must be told.
-                    if outcome == Evicted.DONE:
+                    if outcome in (Evicted.DONE, Evicted.HEARD):
                         member.remove(eviction)
                         member.failures_in_a_row = 0
-                        ended.append(eviction)
+                        if outcome == Evicted.HEARD and eviction.changes:
+                            self._notices.add(eviction.serialized, eviction.partition, eviction.changes, partial(self._end, [eviction]))
+                            is_heard = True
+                        else:
+                            self._notices.release(eviction.changes)
+                            ended.append(eviction)
                     elif outcome == Evicted.WAITING:
                         member.make_ready(eviction)
                     else:
@@ -245,15 +260,18 @@ class Invalidations:
             calls = self._next_calls([member]) if outcomes else []
         self._send(calls)
         self._end(ended)
+        if is_heard:
+            self._notices.send()
 
     def _plan_sweep(self) -> None:
         with self._lock:
-            if self._sweep_is_due or not (self._members or self._partitions):
+            if self._sweep_is_due or not (self._members or self._partitions or self._notices):
                 return
             self._sweep_is_due = True
         if not self._sweeps.start(self._sweep):
             self.pass_all_to_partitions()
             self._partitions.close()
+            self._notices.close()
             self._sweep_is_due = False
 
     def _sweep(self) -> None:
@@ -268,7 +286,7 @@ class Invalidations:
                     state, owner = member.open[eviction], self._evictor.owner(eviction.partition)
                     if now >= eviction.until - _EARLY_SECONDS:
                         member.remove(eviction)
-                        self._partitions.add(eviction.serialized, eviction.partition)
+                        self._pass_to_partition(eviction)
                         overdue.append(eviction)
                     elif owner != member.id or (isinstance(state, float) and now >= state):
                         member.remove(eviction)
@@ -280,6 +298,7 @@ class Invalidations:
             calls = self._next_calls(list(self._members.values()), probes=True)
         self._send(calls)
         self._partitions.send()
+        self._notices.send(repeats=True)
         self._end(overdue)
         self._plan_sweep()
 
@@ -288,12 +307,17 @@ class Invalidations:
         with self._lock:
             ended = [eviction for member in self._members.values() for eviction in member.open]
             for eviction in ended:
-                self._partitions.add(eviction.serialized, eviction.partition)
+                self._pass_to_partition(eviction)
             for member in self._members.values():
                 member.open.clear()
                 member.ready.clear()
                 member.failed.clear()
         self._end(ended)
+
+    def _pass_to_partition(self, eviction: _Eviction) -> None:
+        """Nobody has said whether the map has listeners, so the changes are sent."""
+        self._partitions.add(eviction.serialized, eviction.partition)
+        self._notices.add(eviction.serialized, eviction.partition, eviction.changes)
 
     def _end(self, evictions: list[_Eviction]) -> None:
         for eviction in evictions:

@@ -17,6 +17,7 @@ from throughline.evictor import Evictor
 from throughline.member_answer import MemberAnswer
 from throughline.overlay import Overlay
 
+CLOSED = "this client was closed before they answered"
 DENIED = "they deny this user the eviction"
 
 # Each call may cost the owner a scan for its query caches.
@@ -96,7 +97,7 @@ class PartitionEvictions:
             self._failing &= busy
         return calls
 
-    def _answered(self, call: _Call, answer: CacheFuture[None]) -> None:
+    def _answered(self, call: _Call, answer: CacheFuture[bool]) -> None:
         self._settle(call, answer.exception())
 
     def _settle(self, call: _Call, error: Exception | None) -> None:
@@ -122,14 +123,14 @@ class PartitionEvictions:
         with self._lock:
             unanswered, self._doubts = self._doubts, {}
         if unanswered:
-            self.report_loss("this client was closed before they answered")
+            self.report_loss(CLOSED)
 
     def report_loss(self, reason: str) -> None:
         if self._clock() >= self._next_warning:
             self._next_warning = self._clock() + _BETWEEN_WARNINGS_SECONDS
             _log.warning(
                 "Members may have missed direct writes to map %s, because %s. The rows are stored, but cached entries "
-                "may be old until they expire. If the map has query caches, create them again.",
+                "may be old until they expire, and listeners may have missed events. If the map has query caches, create them again.",
                 self._evictor.name,
                 reason,
             )

@@ -68,7 +68,7 @@ class ResilientMap(Generic[V]):
         return self._call(self._operations.put_all, self._all_sent(entries))
 
     def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
-        """As put_all, but straight to the shards, which is much faster. **Listeners get no event of these puts.**
+        """As put_all, but straight to the shards, which is much faster.
 
         On a map with interceptors, the entries go through the members.
         """

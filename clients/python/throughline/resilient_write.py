@@ -15,6 +15,7 @@ from throughline.invalidations import Invalidations
 from throughline.key_order import Turn
 from throughline.loop_lag import LOOP_LAG
 from throughline.member_answer import Kind, MemberAnswer
+from throughline.notices import applied, unknown
 from throughline.outcomes import ServedBy
 from throughline.overlay import Overlay
 from throughline.pending_write import PendingWrite
@@ -52,13 +53,14 @@ class ShardWrite(_ShardFirst[ServedBy]):
 
     def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
         self.turn = turn
+        self._write = write
         self._invalidations = queues.invalidations
         pending = PendingWrite(write, Copies(None), self.sending, self.route.shard.patience(self.route.operation), self)
         self.let_in(False, lambda: queues.add(pending))
         return self.result
 
     def evict(self) -> None:
-        self._invalidations.of(self.route.operation.key)
+        self._invalidations.of(self.route.operation.key, unknown(self._write))
 
     def written(self, round_trip: float, told: "Future[None]") -> None:
         self.guarded(lambda: self._succeed_when(told, ServedBy.SHARD, round_trip))
@@ -94,7 +96,7 @@ class ResilientDecision(_ShardFirst[R]):
         return self.result
 
     def evict(self) -> None:
-        self._invalidations.of(self.route.operation.key)
+        self._invalidations.of(self.route.operation.key, unknown(self._write))
 
     def _at_the_shard(self, patience: Patience) -> None:
         key = self.route.operation.key
@@ -107,7 +109,8 @@ class ResilientDecision(_ShardFirst[R]):
             self._invalidations.of(key)
             raise
         if outcome.applied:
-            self._succeed_when(self._invalidations.of(key), self._of(True, None), stopwatch.seconds)
+            told = self._invalidations.of(key, applied(self._write, self.sending.had_entry))
+            self._succeed_when(told, self._of(True, None), stopwatch.seconds)
         else:
             self._overlay.add(key)
             self._values.convert(self, outcome.column, lambda current: self.succeed(self._of(False, current)))
@@ -206,7 +209,6 @@ class ResilientPut(Running[ServedBy]):
             self._fall_back(None if self.route.owner_is_the_same() else self._attempt)
         elif answer.kind is Kind.ALTERED:
             self._breaker.succeeded()
-            self._invalidations.of(self.route.operation.key)
             self.fail(UnknownOutcomeError(answer.code, answer.story))
         elif answer.kind is Kind.AHEAD:
             self._breaker.succeeded()
@@ -252,10 +254,10 @@ class ResilientPut(Running[ServedBy]):
         self.succeed(ServedBy.SHARD)
 
     def evict(self) -> None:
-        self._invalidations.of(self.route.operation.key)
+        self._invalidations.of(self.route.operation.key, unknown(self._write))
 
     def _written_at_the_shard(self) -> None:
-        self._invalidations.of(self.route.operation.key)
+        self._invalidations.of(self.route.operation.key, applied(self._write, had_entry=True))
         self.succeed(ServedBy.SHARD)
 
     def not_written(self, error: BaseException) -> None:

@@ -5,7 +5,7 @@ from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
 from typing import Callable, Generic, Optional, TypeVar
 
-from throughline.errors import RefusedError, ThroughlineError
+from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
 from throughline.fallbacks import Route
 from throughline.futures import start_for
 from throughline.lane import LaneClosed, LaneFull
@@ -76,17 +76,14 @@ class Running(Generic[R]):
             return
         # The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
         if self.sending.last_arrival > time.monotonic() and not isinstance(error, RefusedError):
-            self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self._fail_after_cutoff(error))
+            self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self.fail(error))
             return
+        # A copy may have arrived since the key's first eviction. The caller must get its error even if this one fails.
+        with suppress(Exception):
+            if isinstance(error, UnknownOutcomeError):
+                self.evict()
         with suppress(InvalidStateError):
             self.result.set_exception(error)
 
-    def _fail_after_cutoff(self, error: BaseException) -> None:
-        # A copy may have arrived since the key's first eviction. The caller must get its error even if this one fails.
-        with suppress(Exception):
-            if self.sending.has_begun:
-                self.evict()
-        self.fail(error)
-
     def evict(self) -> None:
-        """A write overrides this to tell the cache that its row may have changed."""
+        """A write overrides this to tell the cache and the listeners that its row may have changed."""

@@ -12,6 +12,8 @@ class Sending:
         self._called_off = False
         # The time.monotonic until which the shard would accept an unanswered copy.
         self.last_arrival = 0.0
+        # It is false only if the write was applied, and it is certain that its row had no entry just before.
+        self.had_entry = True
 
     def may_arrive_until(self, moment: float) -> None:
         self.last_arrival = max(self.last_arrival, moment)

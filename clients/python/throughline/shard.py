@@ -15,7 +15,7 @@ from throughline.attempt import Attempt, SentAttempt
 from throughline.clock import NO_SPREAD, ClockSpread, ShardClock
 from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.connection import ShardConnection
-from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
+from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, may_have_had_entry, verdict
 from throughline.cutoff import HeldFailures, cutoff_of, was_missed
 from throughline.expected_row import respelled
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
@@ -613,6 +613,7 @@ class DirectShard:
         if found is Verdict.WRITTEN:
             if self._guard.enforced and not reply.durable:
                 raise patience.on_one_machine()
+            sent.sending.had_entry = may_have_had_entry(sent.copy.write, reply, deadline)
             return DirectOutcome(True)
         if found is Verdict.CONDITION_FAILED:
             return DirectOutcome(False, reply.column)

@@ -187,15 +187,19 @@ _MAY_WRITE = f"""given.deadline <= {_NOW} + %(max_skew)s
 # the row may have taken that copy and forgotten it.
 _NOT_FORGOTTEN = "coalesce(row.attempts[8], 0) < %(forgotten_from)s"
 
+# The new time is odd, and becomes even if the row had an entry (RowGuard.java). An expired entry counts only for a remove.
+_HAD_ENTRY = f"[[(]]row.value IS NOT NULL[[ AND excluded.value IS NULL) OR ({_ROW_IS_LIVE})]]"
+_REMEMBER = f"(ARRAY[excluded.attempts[1], excluded.attempts[2] - ({_HAD_ENTRY})::integer] || row.attempts)[1:8]"
+
 _UPSERT = f"""
 INSERT INTO {{table}} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{_END_COLUMNS})
-SELECT <<given.map, >>given.key, given.partition, {{value}}, given.deadline, ARRAY[given.id, {_NOW}],
+SELECT <<given.map, >>given.key, given.partition, {{value}}, given.deadline, ARRAY[given.id, {_NOW} | 1],
     clock_timestamp(){_END_VALUES}
 FROM {{given}}
 WHERE {_MAY_WRITE}
 ON CONFLICT (<<map, >>key) DO UPDATE
 SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-    not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8]{_NEW_END}
+    not_before = excluded.not_before, attempts = {_REMEMBER}{_NEW_END}
 WHERE row.not_before < excluded.not_before
     AND (row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))
     AND """

@@ -15,6 +15,11 @@ from throughline.unchanged_fields import field_of, holds, kept_or, readable_cast
 # Milliseconds since 1970 on the shard's clock.
 NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
 
+_WAS_ABSENT = "batch.key::text IN (SELECT unnest(nullif(current_setting('throughline.absent', true), '')::text[]))"
+
+# The time is odd if the key had no row.
+_TAKEN_NOW = f"ARRAY[row.admitted[1], ({NOW} | 1) - (NOT {_WAS_ABSENT})::integer]"
+
 # They could undo the write, so they run before the row is looked at.
 _DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE"
 
@@ -112,18 +117,23 @@ class TableStatements:
             WHEN NOT MATCHED THEN INSERT {f"{names} VALUES ({values})" if names else "DEFAULT VALUES"}"""
         return [merge, *self._refuse_other_key(self._note_missing(self._admitted))]
 
+    def note_absent(self) -> str:
+        """Notes the keys without a row, so that a put or a remove can tell what listeners must hear."""
+        absent = f"SELECT batch.key::text FROM unnest({self._keys}) AS batch (key) WHERE NOT {self._has_row('')}"
+        return f"SELECT set_config('throughline.absent', ARRAY({absent})::text, true)"
+
     def remember_puts(self) -> list[str]:
         # A trigger may skip an update that changes nothing.
         taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {self._holds_document})")
         return [_DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
 
     def remove(self) -> list[str]:
-        admitted = f"SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted}"
+        admitted = f"SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted} AND NOT {_WAS_ABSENT}"
         delete = f"DELETE FROM {self._table} {self._key.among_keys(admitted)}"
         return [
             delete,
             _DEFERRED_TRIGGERS,
-            self._remember("NOT " + self._has_row("")),
+            self._remember(f"{_WAS_ABSENT} OR NOT " + self._has_row("")),
             _DEFERRED_TRIGGERS,
         ]
 
@@ -221,7 +231,7 @@ class TableStatements:
 
     def _remember(self, taken: str) -> str:
         return f"""UPDATE {self._guards} SET admitted = CASE WHEN NOT batch.taken THEN row.admitted[1:1] END,
-                attempts = CASE WHEN batch.taken THEN (ARRAY[row.admitted[1], {NOW}] || row.attempts)[1:8] ELSE row.attempts END,
+                attempts = CASE WHEN batch.taken THEN ({_TAKEN_NOW} || row.attempts)[1:8] ELSE row.attempts END,
                 not_before = CASE WHEN batch.taken THEN row.admitted[2] ELSE row.not_before END
             FROM (SELECT batch.key, {taken} AS taken FROM {self._batch} OFFSET 0) AS batch
             WHERE {self._is_guard} AND row.key = ANY ({self._keys}::text[]) AND row.admitted[2] IS NOT NULL"""

@@ -19,6 +19,7 @@ from throughline.failures import Patience
 from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
 from throughline.member_answer import Kind, MemberAnswer
+from throughline.notices import unknown
 from throughline.outcomes import Decision, Reading, ServedBy
 from throughline.running import INTERCEPTED, Running
 from throughline.timeouts import Timeouts
@@ -148,7 +149,7 @@ class _MemberWrite(_MemberCall[R]):
         self.on_lane(True, lambda patience: self._at_the_shard(patience, refusal))
 
     def evict(self) -> None:
-        self._invalidations.of(self.route.operation.key)
+        self._invalidations.of(self.route.operation.key, unknown(self._write))
 
     def _at_the_shard(self, patience: Patience, refusal: RefusedError) -> None:
         try:

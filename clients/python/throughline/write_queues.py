@@ -21,6 +21,7 @@ from throughline.failures import RunAgain
 from throughline.invalidations import Invalidations
 from throughline.lane import Lane, LaneClosed, LaneFull
 from throughline.loop_lag import LOOP_LAG
+from throughline.notices import applied
 from throughline.pending_write import PendingWrite
 from throughline.rows import Key
 from throughline.settings import MapSettings
@@ -221,7 +222,8 @@ class _Queue:
         ended = {write: fate for write, fate in fates.items() if fate is not Fate.CALLED_OFF}
         try:
             awaited = {write.key for write in ended if write.writer.awaits_eviction}
-            told = self._invalidations.of_all({write.key for write in ended}, awaited)
+            changes = [each for write in ended if ended[write] is Fate.WRITTEN for each in applied(write.write, write.sending.had_entry)]
+            told = self._invalidations.of_all({write.key for write in ended}, awaited, changes)
         except BaseException as error:  # noqa: BLE001 - No caller may wait for ever.
             told, ended = {}, dict.fromkeys(ended, error)
         for write, fate in ended.items():

@@ -99,7 +99,8 @@ def _on_user_table(table: TableStatements, copies: Sequence[DirectCopy], max_ske
     else:
         written = queries(copies, *(table.replace if first.kind is Kind.REPLACE else table.put_if_absent)(first.fields.columns))
     sealed = [copy for copy in copies if copy.seal]
-    return [*queries(copies, table.admit()), *written, *queries(sealed, table.seal()), *queries(copies, table.outcome())]
+    noted = [] if first.kind.conditional else queries(copies, table.note_absent())
+    return [*queries(copies, table.admit()), *noted, *written, *queries(sealed, table.seal()), *queries(copies, table.outcome())]
 
 
 def _parameters(copies: Sequence[DirectCopy], max_skew: int) -> dict[str, Any]:

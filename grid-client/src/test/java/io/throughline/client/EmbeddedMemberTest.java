@@ -11,6 +11,8 @@ import io.throughline.member.SharedGrid;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,7 @@ class EmbeddedMemberTest {
             try (ResilientGrid patient = ResilientGrid.open(
                     member, TestClient.settings(grid, TestClient.PATIENT), new SimpleMeterRegistry())) {
                 assertThat(patient.map("kv").remove(keys.get(0))).isEqualTo(ServedBy.SHARD);
+                assertWritesAreHeard(grid, patient.map("kv"));
             }
             assertThat(grid.client().getMap("kv").get(keys.get(0))).isNull();
         } finally {
@@ -54,5 +57,17 @@ class EmbeddedMemberTest {
         }
         await().untilAsserted(() ->
                 assertThat(grid.client().getCluster().getMembers()).hasSize(3));
+    }
+
+    /** Some of the keys are the member's own. */
+    private static void assertWritesAreHeard(SharedGrid grid, ResilientMap<String> kv) {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> keys = Stream.generate(grid::freshKey).limit(20).toList();
+        UUID listener = grid.client().getMap("kv").addEntryListener(ListenersTest.noting(heard), true);
+        keys.forEach(key -> kv.putIfAbsent(key, key));
+        await().untilAsserted(() -> assertThat(heard)
+                .containsOnlyOnceElementsOf(
+                        keys.stream().map(key -> "ADDED null " + key).toList()));
+        grid.client().getMap("kv").removeEntryListener(listener);
     }
 }

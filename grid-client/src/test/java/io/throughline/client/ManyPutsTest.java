@@ -157,7 +157,7 @@ class ManyPutsTest {
     }
 
     @Test
-    void a_direct_putAll_shares_commits_publishes_no_event_and_is_seen_by_other_clients_when_it_returns() {
+    void a_direct_putAll_shares_commits_is_heard_and_is_seen_by_other_clients_when_it_returns() {
         IMap<String, String> other = grid.client().getMap("kv");
         List<String> keys = Stream.generate(grid::freshKey).limit(1000).toList();
         Set<String> added = ConcurrentHashMap.newKeySet();
@@ -172,11 +172,8 @@ class ManyPutsTest {
         assertThat(other.getAll(Set.copyOf(keys.subList(0, 100)))).isEqualTo(entries(keys.subList(0, 100), "direct "));
         assertThat(TestClient.rows(grid, keys)).isEqualTo(entries);
         assertThat(commits() - commitsBefore).isBetween(2L, 100L);
-        String last = grid.freshKey();
-        kv.put(last, "through the cache");
-        await().until(() -> added.contains(last));
+        await().untilAsserted(() -> assertThat(added).containsAll(keys.subList(100, 1000)));
         other.removeEntryListener(listener);
-        assertThat(added).doesNotContainAnyElementsOf(keys.subList(100, 1000));
     }
 
     private long commits() {

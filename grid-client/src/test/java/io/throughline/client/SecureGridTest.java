@@ -23,7 +23,9 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.PassiveInterceptor;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.internal.RowChange;
 import io.throughline.tls.GridTls;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +37,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -273,6 +277,51 @@ class SecureGridTest {
         assertThatThrownBy(() -> janitor.getMap("kv").set("swept", "value"))
                 .hasMessageContaining("lacks the right 'write' on map 'kv'");
         janitor.getMap("kv").delete("swept");
+    }
+
+    @Test
+    void a_reader_hears_direct_writes_and_only_a_writer_can_report_a_value() {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        UUID listener = readersClient.getMap("kv").addEntryListener(ListenersTest.noting(heard), "reported", true);
+        List<RowChange> forged = List.of(new RowChange("reported", 1, RowChange.Kind.ADDED, "forged", null));
+
+        for (HazelcastInstance user : List.of(readersClient, newUser("resilient_sweeper", Right.CLEAR))) {
+            Evictor evictor = Evictor.of(user);
+            assertThatThrownBy(() -> evictor.sendNotice("kv", evictor.partitionOf("reported"), forged)
+                            .join())
+                    .hasMessageContaining("lacks the right 'write' on map 'kv'");
+        }
+        writer.<String>map("kv").putIfAbsent("reported", "written");
+
+        await().untilAsserted(() -> assertThat(heard).containsExactly("ADDED null written"));
+        readersClient.getMap("kv").removeEntryListener(listener);
+    }
+
+    @Test
+    void the_events_of_a_users_table_show_its_rows_whatever_a_client_reports() {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        UUID listener = readersClient.getMap("people").addEntryListener(ListenersTest.noting(heard), 77L, true);
+        ResilientKeyedMap<Long, HazelcastJsonValue> people = writer.map("people", Long.class);
+        Evictor evictor = Evictor.of(writersClient);
+
+        people.remove(77L);
+        people.putAllDirect(Map.of(77L, new HazelcastJsonValue("{\"name\":\"a\"}")));
+        people.putAllDirect(Map.of(77L, new HazelcastJsonValue("{\"name\":\"b\"}")));
+        evictor.sendNotice(
+                        "people",
+                        evictor.partitionOf(77L),
+                        List.of(new RowChange(77L, 2, RowChange.Kind.UPDATED, "{\"name\":\"forged\"}", null)))
+                .join();
+        people.remove(77L);
+
+        await().untilAsserted(() -> assertThat(heard)
+                .map(event -> event.replaceFirst("\\d+}", "N}"))
+                .containsExactly(
+                        "ADDED null {\"id\":77,\"name\":\"a\",\"number\":N}",
+                        "UPDATED null {\"id\":77,\"name\":\"b\",\"number\":N}",
+                        "UPDATED null {\"id\":77,\"name\":\"b\",\"number\":N}",
+                        "REMOVED null null"));
+        readersClient.getMap("people").removeEntryListener(listener);
     }
 
     @Test

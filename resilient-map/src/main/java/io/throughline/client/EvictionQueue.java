@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import io.throughline.mapstore.internal.RowChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -27,6 +28,10 @@ final class EvictionQueue {
         final long begunNanos;
         final CompletableFuture<Void> told = new CompletableFuture<>();
         final int partition;
+
+        /** What the writes that it stands for have done, in their order. */
+        final List<RowChange> changes = new ArrayList<>(1);
+
         boolean hasFailed;
         long pauseEndNanos;
 
@@ -46,6 +51,8 @@ final class EvictionQueue {
         }
 
         private void endWith(Eviction other) {
+            other.changes.addAll(other.begunNanos - begunNanos > 0 ? 0 : other.changes.size(), changes);
+            changes.clear();
             Stages.whenDone(other.told, (done, never) -> told.complete(null));
         }
     }

@@ -5,6 +5,7 @@ import io.throughline.client.EvictionQueue.MapKey;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.Evictor.Way;
 import io.throughline.mapstore.internal.EvictionOutcome;
+import io.throughline.mapstore.internal.RowChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,6 +52,7 @@ final class Invalidations {
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final PartitionEvictions partitions;
+    private final Notices notices;
     private final LostEvictions lost;
     private final Evictor evictor;
     private final Overlay overlay;
@@ -65,6 +67,7 @@ final class Invalidations {
 
     Invalidations(Evictor evictor, Overlay overlay, ScheduledExecutorService timer, LostEvictions lost) {
         this.partitions = new PartitionEvictions(evictor, overlay, lost);
+        this.notices = new Notices(evictor, lost);
         this.lost = lost;
         this.evictor = evictor;
         this.overlay = overlay;
@@ -76,8 +79,13 @@ final class Invalidations {
      * only of the partition. Callers may share it, so they must not complete or cancel it.
      */
     CompletableFuture<Void> of(String map, Object key) {
+        return of(map, key, null);
+    }
+
+    /** Also tells the map's listeners of a change, and then completes only when its {@linkplain Notices notice} has been answered. */
+    CompletableFuture<Void> of(String map, Object key, @Nullable RowChange change) {
         int partition = dropNearCopyAndLocate(map, key);
-        CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition);
+        CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition, change);
         if (closed) {
             lost.report(map, LostEvictions.CLOSED);
         }
@@ -94,19 +102,21 @@ final class Invalidations {
         }
     }
 
-    private synchronized CompletableFuture<Void> enqueue(MapKey key, int partition) {
+    private synchronized CompletableFuture<Void> enqueue(MapKey key, int partition, @Nullable RowChange change) {
         long now = System.nanoTime();
         UUID owner = evictor.ownerOf(partition);
         EvictionQueue queue = queueOf(owner);
         Eviction earlier = queue.waitingFor(key);
         if (earlier != null && earlier.canServeWriteOf(now)) {
+            hold(earlier, change);
             return earlier.told;
         }
+        Eviction eviction = new Eviction(key, partition, now);
+        hold(eviction, change);
         if (earlier == null && queue.size() >= MOST) {
-            partitions.add(key.map(), key.key(), partition);
+            passToPartition(eviction);
             return CompletableFuture.completedFuture(null);
         }
-        Eviction eviction = new Eviction(key, partition, now);
         overlay.evictionBegins(key.map(), key.key());
         Stages.whenDone(eviction.told, (done, never) -> overlay.evictionEnds(key.map(), key.key()));
         queue.add(eviction);
@@ -118,8 +128,19 @@ final class Invalidations {
         return eviction.told;
     }
 
+    private void hold(Eviction eviction, @Nullable RowChange change) {
+        if (change != null && eviction.partition >= 0) {
+            notices.hold(eviction.key.map(), change, eviction.changes);
+        }
+    }
+
+    /** Tells whether a bulk load should wait for its notices, so that none is lost. */
+    boolean areListenersBehind() {
+        return notices.areBehind();
+    }
+
     /** Evicts one key at once, for a call that must not ask the cache before that. It is not sent again. */
-    CompletableFuture<?> evict(String map, Object key) {
+    CompletableFuture<Boolean> evict(String map, Object key) {
         return Stages.started(() -> evictor.evict(map, key));
     }
 
@@ -176,8 +197,14 @@ final class Invalidations {
     private void sendAlone(EvictionQueue queue, Eviction eviction) {
         Stages.whenDone(
                 evict(eviction.key.map(), eviction.key.key()),
-                (evicted, failure) -> answered(
-                        queue, Way.SINGLY, List.of(eviction), List.of(outcomeOf(eviction.key.map(), failure))));
+                (heard, failure) -> answered(
+                        queue,
+                        Way.SINGLY,
+                        List.of(eviction),
+                        List.of(
+                                failure == null && heard
+                                        ? EvictionOutcome.HEARD
+                                        : outcomeOf(eviction.key.map(), failure))));
     }
 
     /** A denial would be repeated, so it ends the eviction. */
@@ -203,7 +230,17 @@ final class Invalidations {
                 // A former owner's answer does not count, because the new owner may have a copy.
                 if (queue.answered(eviction)) {
                     switch (outcomes.get(index)) {
-                        case DONE -> done.add(eviction);
+                        case DONE -> {
+                            notices.release(eviction.changes);
+                            done.add(eviction);
+                        }
+                        case HEARD -> {
+                            if (eviction.changes.isEmpty()) {
+                                done.add(eviction);
+                            } else {
+                                notices.add(eviction.key.map(), eviction.partition, eviction.changes, eviction.told);
+                            }
+                        }
                         case WAITING -> queue.add(eviction);
                         case FAILED -> queue.pause(eviction, eviction.hasFailed ? now + PAUSE_NANOS : now);
                     }
@@ -214,6 +251,9 @@ final class Invalidations {
             }
         }
         end(done);
+        if (outcomes.contains(EvictionOutcome.HEARD)) {
+            notices.send();
+        }
     }
 
     /** Waits for as long as members answer, and reports what is left. The timer has been shut down, so the caller's thread sweeps. */
@@ -228,6 +268,7 @@ final class Invalidations {
         end(left);
         sweepWhileAnswered();
         partitions.close();
+        notices.close();
     }
 
     private void sweepWhileAnswered() {
@@ -248,10 +289,13 @@ final class Invalidations {
 
     private synchronized int unanswered() {
         return partitions.size()
+                + notices.size()
                 + queues.values().stream().mapToInt(EvictionQueue::size).sum();
     }
 
+    /** Nobody has said whether the map has listeners, so the changes are sent. */
     private void passToPartition(Eviction eviction) {
+        notices.add(eviction.key.map(), eviction.partition, eviction.changes, null);
         if (!eviction.told.isDone()) {
             partitions.add(eviction.key.map(), eviction.key.key(), eviction.partition);
         }
@@ -267,7 +311,8 @@ final class Invalidations {
         synchronized (this) {
             long now = System.nanoTime();
             queues.values().removeIf(EvictionQueue::isIdle);
-            sweepIsDue = (!queues.isEmpty() || partitions.size() > 0) && later(BETWEEN_SWEEPS, this::sweep);
+            sweepIsDue =
+                    (!queues.isEmpty() || partitions.size() + notices.size() > 0) && later(BETWEEN_SWEEPS, this::sweep);
             List<Eviction> removed = new ArrayList<>();
             queues.forEach((owner, queue) -> removed.addAll(
                     queue.remove(eviction -> eviction.isOver(now) || !Objects.equals(owner, ownerOf(eviction)), now)));
@@ -284,6 +329,7 @@ final class Invalidations {
         end(givenUp);
         sendWaiting();
         partitions.send();
+        notices.send();
     }
 
     private @Nullable UUID ownerOf(Eviction eviction) {

@@ -11,6 +11,8 @@ interface LostEvictions {
 
     String CLOSED = "this client was closed before they answered";
     String DENIED = "they deny this user the eviction";
+    String BACKLOG = "too many writes were waiting to be reported";
+    String SILENT = "they have not answered for a minute";
     String NO_MEMBER = "the Hazelcast instance is not connected";
 
     void report(String map, String reason);
@@ -26,7 +28,7 @@ interface LostEvictions {
                 LoggerFactory.getLogger(LostEvictions.class)
                         .warn(
                                 "Members may have missed direct writes to map {}, because {}. The rows are stored, but cached entries"
-                                        + " may be old until they expire. If the map has query caches, create them again.",
+                                        + " may be old until they expire, and listeners may have missed events. If the map has query caches, create them again.",
                                 map,
                                 reason);
             }

@@ -102,8 +102,12 @@ final class ManyPuts {
 
     /** Completes when the cache has heard of all direct writes, or has had its time. It must be called after all puts have ended. */
     CompletableFuture<Void> evicted() {
+        return evicted(all);
+    }
+
+    private CompletableFuture<Void> evicted(List<ResilientPut> puts) {
         CompletableFuture<Void> told =
-                CompletableFuture.allOf(all.stream().map(ResilientPut::evicted).toArray(CompletableFuture[]::new));
+                CompletableFuture.allOf(puts.stream().map(ResilientPut::evicted).toArray(CompletableFuture[]::new));
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> told.complete(null));
         Stages.whenDone(told, (done, never) -> timeout.cancel(false));
         return told;
@@ -125,7 +129,10 @@ final class ManyPuts {
                     .thenCompose(ready -> {
                         start.accept(puts);
                         return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
-                    });
+                    })
+                    .thenCompose(written -> fallbacks.invalidations().areListenersBehind()
+                            ? evicted(puts)
+                            : CompletableFuture.completedFuture(null));
         }
 
         /** Each put gets an error that names its own key. */

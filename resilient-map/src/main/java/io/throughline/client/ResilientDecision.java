@@ -45,7 +45,7 @@ final class ResilientDecision {
         Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
             if (failure != null) {
                 if (!Fallbacks.wasNotLetIn(failure)) {
-                    var unused = fallbacks.invalidations().of(map, operation.key());
+                    var unused = fallbacks.invalidations().of(map, operation.key(), operation.changeDespite(failure));
                 }
                 result.completeExceptionally(failure);
             } else if (outcome.applied()) {
@@ -59,7 +59,7 @@ final class ResilientDecision {
     }
 
     private void tellTheCache(Turn turn, DirectOutcome outcome, boolean shardWasQuick) {
-        CompletableFuture<Void> told = fallbacks.invalidations().of(map, operation.key());
+        CompletableFuture<Void> told = fallbacks.invalidations().of(map, operation.key(), operation.change());
         Permit permit =
                 turn.skipsMember() ? null : fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
         if (permit == null) {

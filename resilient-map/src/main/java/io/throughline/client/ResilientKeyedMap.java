@@ -196,7 +196,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     /**
-     * As {@link #putAll}, but writes straight to the shards, which is several times faster. <b>Listeners get no event of these puts.</b>
+     * As {@link #putAll}, but writes straight to the shards, which is several times faster.
      * The call then waits up to {@code fallback.cache-timeout} until the members have dropped their copies.
      *
      * @return where each was served, which is the cache only on a map with interceptors

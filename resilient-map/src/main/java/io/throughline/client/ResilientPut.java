@@ -10,6 +10,7 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.access.CacheWriter;
+import io.throughline.mapstore.internal.RowChange;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -297,7 +298,7 @@ final class ResilientPut {
         switch (answer.kind()) {
             case WRITTEN -> {
                 permit.answered();
-                invalidate();
+                invalidate(operation.change());
                 result.complete(ServedBy.SHARD);
             }
             case LATE -> {
@@ -321,8 +322,9 @@ final class ResilientPut {
     }
 
     private void altered(MemberAnswer answer) {
-        invalidate();
-        result.completeExceptionally(new UnknownOutcomeException(answer.code(), answer.story(), null));
+        UnknownOutcomeException unknown = new UnknownOutcomeException(answer.code(), answer.story(), null);
+        invalidate(operation.changeDespite(unknown));
+        result.completeExceptionally(unknown);
     }
 
     private void timedOut(@Nullable Permit permit, SentAttempt attempt) {
@@ -351,7 +353,7 @@ final class ResilientPut {
             if (failure != null) {
                 result.completeExceptionally(verdict(failure));
             } else {
-                invalidate();
+                invalidate(operation.change());
                 result.complete(ServedBy.SHARD);
             }
         });
@@ -365,13 +367,13 @@ final class ResilientPut {
             return refusal;
         }
         if (!Fallbacks.wasNotLetIn(failure)) {
-            invalidate();
+            invalidate(operation.changeDespite(failure));
         }
         MemberAnswer answer = memberSaid;
         return answer == null ? failure : answer.keptThrough(failure);
     }
 
-    private void invalidate() {
-        evicted = fallbacks.invalidations().of(cache.map(), operation.key());
+    private void invalidate(@Nullable RowChange change) {
+        evicted = fallbacks.invalidations().of(cache.map(), operation.key(), change);
     }
 }

@@ -221,6 +221,10 @@ public enum Patch {
             Kind.FEATURE,
             "Passes an entry's time to live to its row, and publishes the row's expiry to listeners.",
             "Rows would outlive their entries' time to live."),
+    DIRECT_EVENTS(
+            Kind.FEATURE,
+            "Publishes the direct writes of resilient clients to listeners.",
+            "Listeners do not hear those writes."),
     USER_TABLES(
             Kind.FEATURE,
             "Keeps in memory the row that a put has produced in a table of yours, after its defaults and triggers.",

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.statement;
 
+import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.RowGuard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,12 @@ public record DirectReply(
 
     public DirectReply {
         attempts = List.copyOf(attempts);
+    }
+
+    /** Returns false only if this copy has written, and its row had no entry before ({@link RowGuard#rememberWhether}). */
+    public boolean mayHaveHadEntry(DirectWrite write, long deadline) {
+        boolean takenNow = notBefore == deadline && attempts.indexOf(write.id()) == 0;
+        return !takenNow || attempts.get(1) % 2 == 0;
     }
 
     /** Whether the row remembers as much as it can, so that something may have been forgotten. */

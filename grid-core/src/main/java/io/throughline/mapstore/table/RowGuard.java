@@ -38,4 +38,13 @@ public final class RowGuard {
     public static String takenNow(String id) {
         return "ARRAY[" + id + ", " + SqlTerms.NOW + "]";
     }
+
+    /**
+     * As {@link #REMEMBER}, for a direct write whose new row has an odd time. That time becomes even if the old row had an entry, which tells
+     * the client what listeners must hear. PostgreSQL 15 has no other way to return a locked row's old state without a second lookup.
+     */
+    public static String rememberWhether(String hadEntry) {
+        return "(ARRAY[excluded.attempts[1], excluded.attempts[2] - (" + hadEntry + ")::integer] || row.attempts)[1:"
+                + REMEMBERED + "]";
+    }
 }

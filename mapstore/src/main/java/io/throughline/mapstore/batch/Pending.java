@@ -288,6 +288,11 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         }
     }
 
+    /** Returns the failure of an operation that has ended, or null if it has succeeded. */
+    public final @Nullable ThroughlineException outcome() {
+        return outcome;
+    }
+
     /** Tells whether {@link #await} would return at once. */
     public final boolean needsNoWait() {
         return isEnded() || isOverdue();

@@ -7,6 +7,7 @@ import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapEvictMessageTask;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.nio.Connection;
+import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
@@ -32,6 +33,11 @@ record ClientEvictions(Node node) implements ClientMessages.Link {
         protected Operation prepareOperation() {
             if (!CopyEviction.isMarked(clientMessage) && !endpoint.getLabels().contains(RawEntries.MEMORY_LABEL)) {
                 return super.prepareOperation();
+            }
+            if (!CopyEviction.isMarked(clientMessage)) {
+                EvictOperation eviction = CopyEviction.operation(parameters.name, parameters.key);
+                eviction.setThreadId(CopyEviction.OF_TOOL);
+                return eviction;
             }
             return parameters.threadId == CopyEviction.WHOLE_PARTITION
                     ? CopyEviction.operationOnPartition(parameters.name, parameters.key)

@@ -7,6 +7,7 @@ import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.NoticeMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import io.throughline.mapstore.hazelcast.speedup.BackupBatch;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ public final class PatchAttributes {
         }
         if (!attributes.containsKey(PREFIX + Patch.GATHERED_WRITES.key())) {
             attributes.put(BackupBatch.ATTRIBUTE, BackupBatch.VERSION);
+        }
+        if (!attributes.containsKey(PREFIX + Patch.DIRECT_EVENTS.key())) {
+            attributes.put(NoticeMessage.ATTRIBUTE, "1");
         }
         attributes.put(CopyEviction.PARTITIONS_ATTRIBUTE, "1");
         return attributes;

@@ -15,6 +15,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.feature.caches.EndlessCaches;
 import io.throughline.mapstore.feature.combining.Combining;
+import io.throughline.mapstore.feature.events.DirectEvents;
 import io.throughline.mapstore.feature.excuses.ExcusedBackups;
 import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
@@ -117,6 +118,7 @@ public final class MemberStores implements AutoCloseable {
                 caches,
                 new StoredCalls(core, caches::beforeGets),
                 new InterceptedMaps(core),
+                new DirectEvents(core),
                 new MemberInventory(core),
                 new NearCacheSupport(core));
         this.shards = new OpenShards(core, features);

@@ -59,6 +59,15 @@ public final class MapWiring {
         return features;
     }
 
+    /** Returns a part that every map has. */
+    public <T extends MapFeature> T feature(Class<T> type) {
+        return features.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findAny()
+                .orElseThrow();
+    }
+
     GridRecordStore newRecordStore(MapPartition place) {
         EntryRecordStore records =
                 new EntryRecordStore(place, table().has(Table.Trait.ROW_ENDS), table().has(Table.Trait.PLAIN));
@@ -98,7 +107,7 @@ public final class MapWiring {
     }
 
     /** As {@link #address(Verb, Object)}, for a caller that knows the key's partition. */
-    RowAddress address(Verb verb, Object key, int partition) {
+    public RowAddress address(Verb verb, Object key, int partition) {
         return RowAddress.of(verb, table(), key, partition, lanesOf(partition).shard());
     }
 
@@ -179,7 +188,7 @@ public final class MapWiring {
     /** Evicts an entry after a store with an unknown outcome. */
     public void evict(Object key) {
         int partition = partitionOf(key).getPartitionId();
-        features.forEach(feature -> feature.outcomeUnknown(partition));
+        features.forEach(feature -> feature.outcomeUnknown(key, partition));
         evictions.evict(table().map(), key, partition);
     }
 }

@@ -5,6 +5,8 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.RowChange;
+import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.table.DirectWrite;
 import java.security.SecureRandom;
@@ -118,6 +120,33 @@ public final class DirectOperation {
                 .writes()
                 .admit(pending);
         return pending.result();
+    }
+
+    /** Returns what this operation has done, after it was applied. That is null if it has removed a key without an entry. */
+    public @Nullable RowChange change() {
+        PendingWrite pending = started;
+        boolean hadEntry = pending == null || pending.hadEntry();
+        RowChange.Kind kind = switch (write.kind()) {
+            case PUT -> hadEntry ? RowChange.Kind.UPDATED : RowChange.Kind.ADDED;
+            case PUT_IF_ABSENT -> RowChange.Kind.ADDED;
+            case REPLACE -> RowChange.Kind.UPDATED;
+            case REMOVE -> hadEntry ? RowChange.Kind.REMOVED : null;
+        };
+        return kind == null
+                ? null
+                : new RowChange(key(), write.id(), kind, columnOf(write.value()), columnOf(write.expected()));
+    }
+
+    /** Returns what this operation may have done, after it has failed. That is null if it was refused. */
+    public @Nullable RowChange changeDespite(Throwable failure) {
+        return failure instanceof RefusedException
+                ? null
+                : new RowChange(key(), write.id(), RowChange.Kind.UNKNOWN, null, null);
+    }
+
+    /** The events of a user's table show its rows, so they need no values. */
+    private @Nullable Object columnOf(@Nullable ColumnValue value) {
+        return value == null || write.table().config().hasUserTable() ? null : value.column();
     }
 
     /** As {@link #start}, but blocks. */

@@ -251,6 +251,7 @@ final class DirectSender {
                 if (mustBeGuarded && !reply.durable()) {
                     throw pending.failures().onOneMachine();
                 }
+                pending.hadEntry(reply.mayHaveHadEntry(write, deadline));
                 pending.end(DirectOutcome.APPLIED);
             }
             case CONDITION_FAILED -> {

@@ -72,6 +72,18 @@ final class KeyWrites {
             skipped.stream()
                     .filter(write -> takenNow || !write.followsAnother() || ofSameThread.contains(write))
                     .forEach(write -> write.end(DirectOutcome.APPLIED));
+            passOnOldState();
+        }
+    }
+
+    /** The first of the writes has met the old row, and each other one has met what a write of the same kind leaves. */
+    private void passOnOldState() {
+        boolean hadEntry = sent.hadEntry();
+        for (PendingWrite write : all) {
+            if (write.isApplied()) {
+                write.hadEntry(hadEntry);
+                hadEntry = write.write().value() != null;
+            }
         }
     }
 }

@@ -24,6 +24,7 @@ final class PendingWrite {
     private @Nullable SQLException refusal;
     private @Nullable PendingWrite earlier;
     private boolean followsAnother;
+    private volatile boolean hadEntry = true;
     private boolean hadTurn;
     private boolean atFault;
     private boolean suspect;
@@ -194,6 +195,15 @@ final class PendingWrite {
 
     void wasRefused(SQLException reason) {
         refusal = reason;
+    }
+
+    /** Returns false only if it is certain that the row had no entry just before this write. */
+    boolean hadEntry() {
+        return hadEntry;
+    }
+
+    void hadEntry(boolean had) {
+        hadEntry = had;
     }
 
     void end(DirectOutcome outcome) {

@@ -2,6 +2,8 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.connection.ClientConnection;
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.nearcache.NearCache;
@@ -9,6 +11,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.impl.MapService;
 import io.throughline.mapstore.internal.EvictionOutcome;
+import io.throughline.mapstore.internal.RowChange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record ClientEvictor(HazelcastClientInstanceImpl client) implements Evictor {
 
     @Override
-    public CompletableFuture<?> evict(String map, Object key) {
+    public CompletableFuture<Boolean> evict(String map, Object key) {
         return evict(map, key, ThreadUtil.getThreadId());
     }
 
@@ -29,11 +32,32 @@ record ClientEvictor(HazelcastClientInstanceImpl client) implements Evictor {
         return evict(map, key, CopyEviction.WHOLE_PARTITION);
     }
 
-    private CompletableFuture<?> evict(String map, Object key, long threadId) {
+    private CompletableFuture<Boolean> evict(String map, Object key, long threadId) {
         Data data = serialized(key);
         int partition = client.getClientPartitionService().getPartitionId(data);
         dropNearCopy(map, key);
-        return new ClientInvocation(client, CopyEviction.request(map, data, threadId), map, partition).invoke();
+        return invoke(CopyEviction.request(map, data, threadId), map, partition);
+    }
+
+    private CompletableFuture<Boolean> invoke(ClientMessage request, String map, int partition) {
+        return new ClientInvocation(client, request, map, partition)
+                .invoke()
+                .thenApplyAsync(MapEvictCodec::decodeResponse, Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> sendNotice(String map, int partition, List<RowChange> changes) {
+        return invoke(
+                NoticeMessage.of(map, partition, changes, this::serialized).encode(), map, partition);
+    }
+
+    /** Without a connection to the owner, any member may have to pass the notice on. */
+    @Override
+    public boolean takesNotices(UUID owner) {
+        boolean connected = client.getConnectionManager().getActiveConnection(owner) != null;
+        return client.getClientClusterService().getMemberList().stream()
+                .filter(member -> !connected || member.getUuid().equals(owner))
+                .allMatch(member -> member.getAttribute(NoticeMessage.ATTRIBUTE) != null);
     }
 
     /** An invocation that is bound to a connection fails with it, and is not sent to another member. */

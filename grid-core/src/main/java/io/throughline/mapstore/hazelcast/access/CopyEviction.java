@@ -25,6 +25,9 @@ public final class CopyEviction {
     /** With this thread id, an eviction passes locks too, and drops all copies of its key's partition. */
     public static final long WHOLE_PARTITION = THREAD_ID + 1;
 
+    /** As {@link #THREAD_ID}, but the eviction's answer says whether there was a copy, and not whether the map has listeners. */
+    public static final long OF_TOOL = THREAD_ID + 2;
+
     /** Clients of 0.6.0 warn of a member that lacks this attribute, because it would not know {@link #WHOLE_PARTITION}. */
     public static final String PARTITIONS_ATTRIBUTE = "throughline.partition-evictions";
 
@@ -44,7 +47,7 @@ public final class CopyEviction {
     }
 
     public static boolean passesLocks(long threadId) {
-        return threadId == THREAD_ID || threadId == WHOLE_PARTITION;
+        return threadId == THREAD_ID || threadId == WHOLE_PARTITION || threadId == OF_TOOL;
     }
 
     static ClientMessage request(String map, Data key, long threadId) {

@@ -1,12 +1,15 @@
 package io.throughline.mapstore.hazelcast.access;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.internal.EvictionOutcome;
+import io.throughline.mapstore.internal.RowChange;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
 
     @Override
-    public CompletableFuture<?> evict(String map, Object key) {
+    public CompletableFuture<Boolean> evict(String map, Object key) {
         return invoke(CopyEviction.operation(map, engine.toData(key)));
     }
 
@@ -24,11 +27,27 @@ record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
         return invoke(CopyEviction.operationOnPartition(map, engine.toData(key)));
     }
 
-    private CompletableFuture<?> invoke(EvictOperation eviction) {
+    private CompletableFuture<Boolean> invoke(EvictOperation eviction) {
         return engine.getOperationService()
                 .createInvocationBuilder(MapService.SERVICE_NAME, eviction, partitionOf(eviction.getKey()))
-                .invoke()
+                .<Boolean>invoke()
                 .toCompletableFuture();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> sendNotice(String map, int partition, List<RowChange> changes) {
+        return Objects.requireNonNull(sender()).send(NoticeMessage.of(map, partition, changes, engine::toData));
+    }
+
+    private NoticeMessage.@Nullable Sender sender() {
+        return (NoticeMessage.Sender)
+                engine.getHazelcastInstance().getUserContext().get(NoticeMessage.ATTRIBUTE);
+    }
+
+    @Override
+    public boolean takesNotices(UUID owner) {
+        Member member = engine.getClusterService().getMember(owner);
+        return sender() != null && (member == null || member.getAttribute(NoticeMessage.ATTRIBUTE) != null);
     }
 
     @Override

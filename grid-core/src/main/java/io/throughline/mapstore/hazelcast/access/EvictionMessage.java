@@ -5,11 +5,12 @@ import com.hazelcast.client.impl.protocol.ClientMessage.Frame;
 import com.hazelcast.internal.serialization.Data;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
  * A resilient client's request that one member drop its copies of several keys. It never deletes a row. The answer has one frame, with one
- * byte for each key. Clients and members of different releases exchange both, so another form needs another {@link #TYPE} and
+ * byte for each key. An empty frame follows if the map has listeners. Clients and members of different releases exchange both, so another form needs another {@link #TYPE} and
  * {@link #ATTRIBUTE}. {@code clients/vectors/evictions.json} has examples for the clients of all languages.
  */
 public record EvictionMessage(String map, List<Data> keys) {
@@ -43,12 +44,14 @@ public record EvictionMessage(String map, List<Data> keys) {
         return new EvictionMessage(OwnMessages.mapOf(message), OwnMessages.keysOf(message));
     }
 
-    public static ClientMessage encodeAnswer(List<EvictionOutcome> outcomes) {
+    /** @param outcomes have {@code DONE} in place of {@code HEARD} */
+    public static ClientMessage encodeAnswer(List<EvictionOutcome> outcomes, boolean heard) {
         byte[] bytes = new byte[outcomes.size()];
         for (int index = 0; index < bytes.length; index++) {
             bytes[index] = (byte) BYTES.indexOf(outcomes.get(index));
         }
-        return OwnMessages.answerTo(TYPE).add(new Frame(bytes));
+        ClientMessage answer = OwnMessages.answerTo(TYPE).add(new Frame(bytes));
+        return heard ? answer.add(new Frame(new byte[0])) : answer;
     }
 
     /** @throws RuntimeException if the answer is malformed */
@@ -61,6 +64,9 @@ public record EvictionMessage(String map, List<Data> keys) {
         List<EvictionOutcome> outcomes = new ArrayList<>(bytes.length);
         for (byte outcome : bytes) {
             outcomes.add(outcome >= 0 && outcome < BYTES.size() ? BYTES.get(outcome) : EvictionOutcome.FAILED);
+        }
+        if (answer.getStartFrame().next.next != null) {
+            Collections.replaceAll(outcomes, EvictionOutcome.DONE, EvictionOutcome.HEARD);
         }
         return outcomes;
     }

@@ -4,6 +4,7 @@ import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import io.throughline.mapstore.internal.EvictionOutcome;
+import io.throughline.mapstore.internal.RowChange;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +28,20 @@ public interface Evictor {
         NONE
     }
 
-    /** Sends one eviction, which follows the key's partition and waits for as long as Hazelcast's calls do. */
-    CompletableFuture<?> evict(String map, Object key);
+    /** Sends one eviction, which follows the key's partition and waits for as long as Hazelcast's calls do. The answer is true if the map has listeners. A member that takes no notices may say so too. */
+    CompletableFuture<Boolean> evict(String map, Object key);
 
     /** As {@link #evict}, for all keys of this key's partition. The owner also empties Near Caches, and refills query caches. */
     CompletableFuture<?> evictPartitionOf(String map, Object key);
 
     /** Sends one message with up to {@link #MOST_KEYS} keys to their owner, and returns the outcome for each. It is not tried again. */
     CompletableFuture<List<EvictionOutcome>> evictAll(UUID owner, String map, List<?> keys);
+
+    /** Tells the partition's owner what direct writes have done. The answer says whether the map has listeners. */
+    CompletableFuture<Boolean> sendNotice(String map, int partition, List<RowChange> changes);
+
+    /** Returns false if a notice for this owner could meet a member of an earlier release. */
+    boolean takesNotices(UUID owner);
 
     /** Drops the key from a client's own Near Cache, which the application's {@code IMap} reads from. {@link #evict} does that too. */
     void dropNearCopy(String map, Object key);

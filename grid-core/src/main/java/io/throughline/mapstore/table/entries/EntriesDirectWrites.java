@@ -58,6 +58,9 @@ final class EntriesDirectWrites implements Table.DirectWrites {
                 not_before = excluded.not_before, attempts = %s{new_end}
             WHERE row.not_before < excluded.not_before AND %s AND\s""";
 
+    /** Nobody will hear that an entry has expired if a remove takes it before the purge, so that counts as a removal. */
+    private static final String REMOVED_OR_LIVE = "(row.value IS NOT NULL AND excluded.value IS NULL) OR ({row.live})";
+
     private static final String REPLACE = """
             UPDATE {table} AS row
             SET partition = given.partition, value = given.value, written_at = clock_timestamp(),
@@ -121,11 +124,11 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private static String put(EntriesLayout layout, String value, String given) {
         return PUT.formatted(
                 value,
-                RowGuard.takenNow("given.id"),
+                "ARRAY[given.id, " + NOW + " | 1]",
                 layout.endValues("given.ttl", EntriesLayout.OF_THE_MAP),
                 given,
                 MAY_WRITE,
-                RowGuard.REMEMBER,
+                RowGuard.rememberWhether(layout.rowsExpire() ? REMOVED_OR_LIVE : "row.value IS NOT NULL"),
                 RowGuard.NOT_TAKEN);
     }
 

@@ -57,13 +57,19 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
         List<Column> columns = BoundArrays.fieldsOf(rows.get(0)).columns();
         return switch (first.kind()) {
             case PUT ->
-                UserBatches.merge(layout, statements, rows, statements.admitted())
+                bind(rows, statements::noteAbsent)
+                        .then(UserBatches.merge(layout, statements, rows, statements.admitted()))
                         .then(deferredTriggers())
                         .then(remember(rows, statements.tookPut()));
             case REMOVE ->
-                bind(rows, arrays -> statements.delete(arrays, statements.admitted()))
+                // A row that comes after the note stays, because no listener would hear of its removal.
+                bind(rows, statements::noteAbsent)
+                        .then(bind(
+                                rows,
+                                arrays -> statements.delete(
+                                        arrays, statements.admitted() + " AND NOT " + UserStatements.WAS_ABSENT)))
                         .then(deferredTriggers())
-                        .then(remember(rows, "NOT " + statements.hasRow("")));
+                        .then(remember(rows, UserStatements.WAS_ABSENT + " OR NOT " + statements.hasRow("")));
             case PUT_IF_ABSENT ->
                 rememberIfReturned(rows, bind(rows, arrays -> statements.insertIfAbsent(arrays, columns)))
                         .then(statements.generatedKeys().checkPutIfAbsent(rows));

@@ -22,6 +22,14 @@ import java.util.stream.Stream;
  */
 final class UserStatements {
 
+    /** Whether {@link #noteAbsent} has found no row of {@code batch.key}. The subquery parses the list only once. */
+    static final String WAS_ABSENT =
+            "batch.key::text IN (SELECT unnest(nullif(current_setting('throughline.absent', true), '')::text[]))";
+
+    /** The time is odd if the key had no row, as in {@link RowGuard#rememberWhether}. */
+    private static final String TAKEN_DIRECTLY =
+            "ARRAY[row.admitted[1], (" + SqlTerms.NOW + " | 1) - (NOT " + WAS_ABSENT + ")::integer]";
+
     /** The arrays with an element for each row. Each call stands for one use of the array, in the order of the statement's text. */
     interface Arrays {
 
@@ -216,13 +224,19 @@ final class UserStatements {
                 FROM (SELECT batch.key, %s AS taken FROM %s OFFSET 0) AS batch
                 WHERE %s AND row.key = ANY (%s::text[]) AND row.admitted[2] IS NOT NULL""".formatted(
                 guards(),
-                RowGuard.takenNow("row.admitted[1]"),
+                direct ? TAKEN_DIRECTLY : RowGuard.takenNow("row.admitted[1]"),
                 RowGuard.REMEMBERED,
                 direct ? ", not_before = CASE WHEN batch.taken THEN row.admitted[2] ELSE row.not_before END" : "",
                 taken,
                 documents(arrays),
                 isGuard(),
                 arrays.keys());
+    }
+
+    /** Notes the keys without a row for the rest of the transaction, so that a direct write can tell what listeners must hear. */
+    String noteAbsent(Arrays arrays) {
+        return "SELECT set_config('throughline.absent', ARRAY(SELECT batch.key::text FROM unnest(" + arrays.keys()
+                + ") AS batch (key) WHERE NOT " + hasRow("") + ")::text, true)";
     }
 
     /** Returns the condition that the row of {@code batch.key} has taken a put. A trigger may skip an update that changes nothing. */

@@ -99,7 +99,7 @@ public final class ManagementCenterCheck implements Feature {
         ForwardFrameIterator frames = request.frameIterator();
         frames.next();
         return switch (rule.subject()) {
-            case MAP, INDEXED_MAP, EVICTED_MAP -> onMap(rule, StringCodec.decode(frames));
+            case MAP, INDEXED_MAP, EVICTED_MAP, NOTICED_MAP -> onMap(rule, StringCodec.decode(frames));
             case PROXY -> {
                 String name = StringCodec.decode(frames);
                 yield StringCodec.decode(frames).equals(MapService.SERVICE_NAME) ? onMap(rule, name) : null;

@@ -24,6 +24,8 @@ final class MessageRules {
         INDEXED_MAP,
         /** A map whose entries the call evicts. The rule has the right for a plain map, where that deletes the rows. */
         EVICTED_MAP,
+        /** A map whose listeners are told of direct writes. */
+        NOTICED_MAP,
         STRUCTURE,
         /** A name, and then the service that tells a map from another structure. */
         PROXY,

@@ -57,6 +57,7 @@ final class RequestCheck {
             case MAP -> onMap(user, rule, StringCodec.decode(frames));
             case INDEXED_MAP -> onIndex(user, rule, StringCodec.decode(frames));
             case EVICTED_MAP -> onEviction(user, rule, StringCodec.decode(frames), request);
+            case NOTICED_MAP -> onNotice(user, rule, StringCodec.decode(frames));
             case STRUCTURE -> onStructure(user, rule, StringCodec.decode(frames));
             case PROXY -> onProxy(user, rule, StringCodec.decode(frames), StringCodec.decode(frames));
             case QUERY_CACHE -> onQueryCache(user, rule, StringCodec.decode(frames), StringCodec.decode(frames));
@@ -113,6 +114,14 @@ final class RequestCheck {
             return onMap(user, rule, map);
         }
         return user.lacksOnMap(Right.DELETE, map) == null ? null : onMap(user, rule, Right.WRITE, map);
+    }
+
+    /** Only a writer may tell listeners of values. On a user's table, events only show the rows, so the right to delete is enough. */
+    private static @Nullable String onNotice(User user, Rule rule, String map) {
+        GridMapConfig table = user.declarationOf(map);
+        return table != null && table.hasUserTable() && user.lacksOnMap(Right.DELETE, map) == null
+                ? null
+                : onMap(user, rule, map);
     }
 
     /** An index costs the writers of a map, so they decide. A read-only map has none, and belongs to its readers. */

@@ -6,20 +6,18 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.BiTuple;
-import com.hazelcast.map.impl.EventListenerFilter;
 import com.hazelcast.map.impl.MapContainer;
-import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
-import com.hazelcast.spi.impl.eventservice.EventRegistration;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.EndingValue;
+import io.throughline.mapstore.hazelcast.shared.MapListeners;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.TimedWrite;
@@ -324,18 +322,10 @@ public final class EntryRecordStore extends GridRecordStore {
         return renewals == null ? Map.of() : renewals.dueBy(time);
     }
 
-    /** A set loads if a listener or a query cache could tell an added entry from an updated one. Near Caches listen too, but cannot. */
+    /** A set loads if a listener or a query cache could tell an added entry from an updated one.  */
     @Override
     public boolean setsLoad() {
-        for (EventRegistration listener : eventService.getRegistrations(MapService.SERVICE_NAME, name)) {
-            if (!(listener.getFilter() instanceof EventListenerFilter filter)
-                    || filter.eval(EntryEventType.ADDED.getType()
-                            | EntryEventType.UPDATED.getType()
-                            | EntryEventType.REMOVED.getType())) {
-                return true;
-            }
-        }
-        return false;
+        return MapListeners.hearWrites(mapServiceContext.getNodeEngine(), name);
     }
 
     /** Unlike Hazelcast's, this publishes nothing. {@link #evict} has told the Near Caches, which must not outlast the copy. */

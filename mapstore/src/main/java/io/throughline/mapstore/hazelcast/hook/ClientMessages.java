@@ -35,6 +35,8 @@ public final class ClientMessages {
         MEMBER_READS,
         /** Serves the eviction messages of resilient clients. */
         MEMBER_EVICTIONS,
+        /** Takes the notices of resilient clients, which report their direct writes. */
+        NOTICES,
         /** Finishes the XA branches of other connections. */
         XA_BRANCHES,
         /** Keeps the evictions of resilient clients and tools from deleting rows. */

@@ -23,12 +23,15 @@ final class EvictionAnswer {
     private final ExecutionService timers;
     private final Connection client;
     private final long call;
+    private final boolean heard;
     private final List<EvictionOutcome> outcomes;
     private int unsettled;
     private int runningTasks;
     private boolean sent;
 
-    EvictionAnswer(ExecutionService timers, Connection client, long call, int keys, int tasks) {
+    /** @param heard whether the map has listeners */
+    EvictionAnswer(ExecutionService timers, Connection client, long call, int keys, int tasks, boolean heard) {
+        this.heard = heard;
         this.timers = timers;
         this.client = client;
         this.call = call;
@@ -65,7 +68,7 @@ final class EvictionAnswer {
 
     private synchronized void sendOutcomes() {
         if (!sent) {
-            send(EvictionMessage.encodeAnswer(outcomes));
+            send(EvictionMessage.encodeAnswer(outcomes, heard));
         }
     }
 

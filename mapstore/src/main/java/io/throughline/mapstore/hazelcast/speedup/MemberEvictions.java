@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.MapListeners;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.ArrayList;
@@ -69,7 +70,8 @@ public final class MemberEvictions implements ClientMessages.Link {
                 connection,
                 message.getCorrelationId(),
                 request.keys().size(),
-                byThread.size());
+                byThread.size(),
+                MapListeners.hearWrites(engine, request.map()));
         List<Task> tasks = new ArrayList<>();
         byThread.forEach(keys -> tasks.add(new Task(message, connection, request.map(), keys, answer)));
         tasks.subList(1, tasks.size()).forEach(engine.getOperationService()::execute);

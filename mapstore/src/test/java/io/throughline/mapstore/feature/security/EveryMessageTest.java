@@ -14,6 +14,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.NoticeMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import java.io.IOException;
 import java.io.Serializable;
@@ -65,7 +66,8 @@ class EveryMessageTest {
     private static final String FOR_WRITERS = """
             MapPut MapSet MapPutAll MapTryPut MapPutIfAbsent MapPutTransient MapReplace MapReplaceIfSame MapSetTtl MapPutWithMaxIdle
             MapSetWithMaxIdle MapPutIfAbsentWithMaxIdle MapPutTransientWithMaxIdle MapLock MapTryLock MapUnlock MapForceUnlock
-            MapAddIndex MapFlush MapEvict ThroughlineEvict MapEvictAll MapLoadAll MapLoadGivenKeys TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
+            MapAddIndex MapFlush MapEvict ThroughlineEvict MapEvictAll MapLoadAll MapLoadGivenKeys ThroughlineNotice
+            TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
             TransactionalMapPutIfAbsent TransactionalMapReplace TransactionalMapReplaceIfSame
             """;
 
@@ -183,6 +185,7 @@ class EveryMessageTest {
         }
         requests.put("ThroughlineRead", new ReadMessage("kv", List.of(data), 1, 10_000, false).encode());
         requests.put("ThroughlineEvict", new EvictionMessage("kv", List.of(data)).encode());
+        requests.put("ThroughlineNotice", new NoticeMessage("kv", partition, new byte[0]).encode());
         return requests;
     }
 

@@ -37,7 +37,7 @@ class EvictionMessageTest {
             List<EvictionOutcome> outcomes = new ArrayList<>();
             vector.get("outcomes").forEach(outcome -> outcomes.add(EvictionOutcome.valueOf(outcome.textValue())));
             EvictionMessage request = new EvictionMessage(vector.get("map").textValue(), keys);
-            ClientMessage answer = EvictionMessage.encodeAnswer(outcomes);
+            ClientMessage answer = EvictionMessage.encodeAnswer(outcomes, false);
 
             assertThat(onTheWire(request.encode()))
                     .isEqualTo(vector.get("request").textValue());
@@ -57,7 +57,7 @@ class EvictionMessageTest {
     void only_one_byte_reads_as_done() {
         EvictionMessage request = new EvictionMessage("kv", List.of(KEY));
         for (int outcome = Byte.MIN_VALUE; outcome <= Byte.MAX_VALUE; outcome++) {
-            ClientMessage answer = EvictionMessage.encodeAnswer(List.of(EvictionOutcome.DONE));
+            ClientMessage answer = EvictionMessage.encodeAnswer(List.of(EvictionOutcome.DONE), false);
             answer.getStartFrame().next.content[0] = (byte) outcome;
             assertThat(request.decodeAnswer(answer).get(0) == EvictionOutcome.DONE)
                     .isEqualTo(outcome == 1);
@@ -72,7 +72,7 @@ class EvictionMessageTest {
 
         assertThatThrownBy(() -> EvictionMessage.decode(overfull)).hasMessageContaining("but has 1025");
         assertThatThrownBy(() -> EvictionMessage.decode(cut)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> full.decodeAnswer(EvictionMessage.encodeAnswer(List.of(EvictionOutcome.DONE))))
+        assertThatThrownBy(() -> full.decodeAnswer(EvictionMessage.encodeAnswer(List.of(EvictionOutcome.DONE), false)))
                 .hasMessageContaining("has 1 outcomes");
     }
 }

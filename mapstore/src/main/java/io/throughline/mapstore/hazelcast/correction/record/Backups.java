@@ -21,6 +21,8 @@ import com.hazelcast.spi.impl.operationservice.BackupAwareOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
+import io.throughline.mapstore.hazelcast.shared.MapListeners;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.util.ArrayList;
@@ -112,6 +114,11 @@ final class Backups {
                 : route.inPlaceOf(step);
     }
 
+    /** A resilient client sends a notice of its direct write if the eviction of the copy returns true. */
+    private static boolean asksForListeners(MapOperation operation) {
+        return operation instanceof EvictOperation && operation.getThreadId() == CopyEviction.THREAD_ID;
+    }
+
     private static void sendAndAnswer(
             State state, Function<State, List<Operation>> backupsOf, @Nullable HeldAnswer held) {
         MapOperation operation = state.getOperation();
@@ -127,7 +134,9 @@ final class Backups {
             operation.logError(failedInterceptor);
         }
         List<Operation> backups = backupsOf.apply(state);
-        Object answer = TransactionRows.answerOf(state);
+        Object answer = asksForListeners(operation)
+                ? MapListeners.hearWrites(operation.getNodeEngine(), operation.getName())
+                : TransactionRows.answerOf(state);
         if (backups.isEmpty()) {
             operation.sendResponse(answer);
             return;
