@@ -36,8 +36,12 @@ final class BackgroundWork {
                         return;
                     }
                     Disturbances disturbances = disturbances(troubles.of(history.get(0)), splits);
-                    new HeardEvents(history, circumstances, disturbances)
-                            .violation(events.getOrDefault(key, List.of()), seen.until())
+                    HeardEvents heard = new HeardEvents(history, circumstances, disturbances);
+                    List<Observations.Event> ofKey = events.getOrDefault(key, List.of());
+                    heard.violation(ofKey, seen.until()).ifPresent(findings::add);
+                    Judgement.stored(evidence.rows(), key).stream()
+                            .findFirst()
+                            .flatMap(row -> heard.lastEventViolation(ofKey, row.value(), seen.until()))
                             .ifPresent(findings::add);
                     if (kind == Workload.IDLE) {
                         IdleEntries.violation(history, disturbances).ifPresent(findings::add);

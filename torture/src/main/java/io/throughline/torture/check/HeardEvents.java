@@ -5,29 +5,41 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Observations;
 import io.throughline.torture.history.Operation;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A listener hears each value that a member has written once, and in the order of the writes, unless the key's owner is in trouble. It never
- * hears of a refused write or of a write that only the shard has seen. It hears at most once that a value has expired. Immutable.
+ * While a key's owner is well, a listener hears each value that was written, and its last event matches the row. It hears the writes of
+ * members once and in their order, except that a direct or unknown write can make it hear the row again. It never hears of a refused
+ * write. It hears at most once that a value has expired. Immutable.
  */
 public final class HeardEvents {
 
     /** An event gets this long to arrive, and a client to add its listener to a member again, in ns. */
     private static final long MARGIN = 5_000_000_000L;
 
+    /** An owner publishes the row 6 s after a write with an unknown outcome, in ns. */
+    private static final long CORRECTION = 6_000_000_000L + MARGIN;
+
+    /** It may take this long if the shard is not well, because the owner then asks only every 30 s, in ns. */
+    private static final long SLOW_CORRECTION = 60_000_000_000L;
+
     private final Map<String, Operation> writers = new LinkedHashMap<>();
+    private final List<Operation> history;
     private final Ends ends;
     private final Circumstances circumstances;
     private final Disturbances disturbances;
 
     /** @param history of one key */
     public HeardEvents(List<Operation> history, Circumstances circumstances, Disturbances disturbances) {
+        this.history = history;
         this.ends = new Ends(history);
         this.circumstances = circumstances;
         this.disturbances = disturbances;
@@ -56,6 +68,9 @@ public final class HeardEvents {
         Set<Operation> expired = new HashSet<>();
         Operation newest = null;
         for (Observations.Event event : events) {
+            if (event.isRemoval()) {
+                continue;
+            }
             Operation write = writers.get(event.value());
             if (write == null) {
                 String sentence = "A listener heard of %s, which no write has stored in key %s."
@@ -67,10 +82,10 @@ public final class HeardEvents {
                         || event.at() < ends.of(State.of(event.value())).earliest()) {
                     return finding(write, "wrote a value whose expiry was announced twice, or before its time.");
                 }
-            } else if (bypassesMembers(write)) {
-                return finding(write, "went straight to the shard, but a listener heard of it.");
-            } else if (!heard.add(write) && disturbances.ownerWasWell(write.invoked(), event.at())) {
-                return finding(write, "was heard twice.");
+            } else if (!heard.add(write)) {
+                if (disturbances.ownerWasWell(write.invoked(), event.at()) && !mayShowRow(event)) {
+                    return finding(write, "was heard twice.");
+                }
             } else if (newest == null || write.invoked() > newest.invoked()) {
                 newest = write;
             } else if (isAcknowledgedByMember(write)
@@ -85,18 +100,62 @@ public final class HeardEvents {
                 .flatMap(write -> finding(write, "was never heard, although the key's owner was well."));
     }
 
+    /** Tells whether an owner may have published the row then, because a write had left the key's last event in doubt. */
+    private boolean mayShowRow(Observations.Event event) {
+        return history.stream()
+                .filter(write -> UnknownWrites.mayHaveWritten(write)
+                        && !(isAcknowledgedByMember(write)
+                                && disturbances.allWasWell(write.invoked(), write.completed())))
+                .anyMatch(write -> write.invoked() <= event.at()
+                        && (event.at() <= write.completed() + CORRECTION
+                                || !disturbances.allWasWell(write.invoked(), event.at())));
+    }
+
+    /**
+     * Compares the last event with the row, unless the owner was in trouble since the last value that was surely written.
+     *
+     * @param row its final value, or null if the key has no entry
+     */
+    public Optional<Finding> lastEventViolation(List<Observations.Event> events, @Nullable String row, long until) {
+        Optional<Operation> surelyWritten = writers.values().stream()
+                .filter(write -> write.outcome() == AnswerKind.OK)
+                .max(Comparator.comparingLong(Operation::invoked));
+        if (surelyWritten.isEmpty() || !ends.areNone()) {
+            return Optional.empty();
+        }
+        Operation write = surelyWritten.get();
+        Observations.Event last = events.isEmpty() ? null : events.get(events.size() - 1);
+        long ended = history.stream()
+                .filter(UnknownWrites::mayHaveWritten)
+                .mapToLong(Operation::completed)
+                .max()
+                .orElseThrow();
+        long from = write.invoked() - MARGIN;
+        long quiet = Math.max(ended, last == null ? ended : last.at());
+        long due = quiet + (disturbances.allWasWell(from, quiet + CORRECTION) ? CORRECTION : SLOW_CORRECTION);
+        String heard = last == null || last.isRemoval() ? null : last.value();
+        if (Objects.equals(heard, row) || due > until || !disturbances.ownerWasWell(from, due)) {
+            return Optional.empty();
+        }
+        return finding(
+                write,
+                "was followed by a last event with %s, but the row holds %s."
+                        .formatted(Wording.value(heard), Wording.value(row)));
+    }
+
     private boolean mustBeHeard(Operation write, long until) {
         if (write.call() == Call.PUT_ALL && !disturbances.allWasWell(write.invoked(), write.completed())) {
             // The error of a putAll can list a key as stored, and such a call only evicts its entries.
             return false;
         }
         long due = write.completed() + MARGIN;
-        return isAcknowledgedByMember(write)
+        // The owner reads the row before it publishes a direct write.
+        return (isAcknowledgedByMember(write)
+                        || (write.outcome() == AnswerKind.OK && disturbances.allWasWell(write.invoked(), due)))
                 && due <= until
                 && disturbances.ownerWasWell(write.invoked() - MARGIN, due);
     }
 
-    /** A put that has fallen back may be heard or not, because its attempt may have been stored. */
     private boolean isAcknowledgedByMember(Operation write) {
         return write.outcome() == AnswerKind.OK
                 && !bypassesMembers(write)
@@ -105,7 +164,7 @@ public final class HeardEvents {
 
     private static boolean bypassesMembers(Operation write) {
         return write.call() == Call.PUT_ALL_DIRECT
-                || (write.kind().isResilientMap() && write.action() instanceof Action.ReplaceIfSame);
+                || (write.kind().isResilientMap() && !(write.action() instanceof Action.Put));
     }
 
     private static Optional<Finding> finding(Operation write, String what) {

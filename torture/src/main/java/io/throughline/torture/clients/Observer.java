@@ -8,7 +8,9 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.listener.EntryAddedListener;
+import com.hazelcast.map.listener.EntryEvictedListener;
 import com.hazelcast.map.listener.EntryExpiredListener;
+import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.map.listener.EventLostListener;
 import com.hazelcast.query.Predicates;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class Observer
         implements EntryAddedListener<Object, Object>,
                 EntryUpdatedListener<Object, Object>,
+                EntryRemovedListener<Object, Object>,
+                EntryEvictedListener<Object, Object>,
                 EntryExpiredListener<Object, Object>,
                 AutoCloseable {
 
@@ -117,6 +121,17 @@ public final class Observer
     @Override
     public void entryUpdated(EntryEvent<Object, Object> event) {
         events.add(new Observations.Event(name(event.getKey()), text(event.getValue()), false, clock.now()));
+    }
+
+    @Override
+    public void entryRemoved(EntryEvent<Object, Object> event) {
+        events.add(new Observations.Event(name(event.getKey()), Observations.Event.REMOVED, false, clock.now()));
+    }
+
+    /** An application's evict deletes the row of a plain map. */
+    @Override
+    public void entryEvicted(EntryEvent<Object, Object> event) {
+        entryRemoved(event);
     }
 
     @Override

@@ -14,8 +14,16 @@ public record Observations(long until, List<Event> events, List<Cache> caches) {
 
     public static final Observations NONE = new Observations(0, List.of(), List.of());
 
-    /** @param expired whether the value has expired. Otherwise it was added, or has replaced another */
-    public record Event(String key, String value, boolean expired, long at) {}
+    /** @param expired whether the value has expired. Otherwise it was added, has replaced another, or is {@link #REMOVED} */
+    public record Event(String key, String value, boolean expired, long at) {
+
+        /** Stands for the value of an event that says that the entry was removed. Nobody writes it. */
+        public static final String REMOVED = "(removed)";
+
+        public boolean isRemoval() {
+            return value.equals(REMOVED);
+        }
+    }
 
     /**
      * One query cache.

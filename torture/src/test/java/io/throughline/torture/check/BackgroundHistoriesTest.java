@@ -33,19 +33,21 @@ final class BackgroundHistoriesTest {
             p1 put a 0..1; p1 put b 19000..19001 | a       | none        | good
             p1 put a 0..1; p1 put b 2..3 unknown | a       | none        | good
             p1 put a 0..1; r2 put b 2..3         | a       | none        | never heard
-            p1 put a 0..1; r2 put b 2..3 direct  | a       | none        | good
+            p1 put a 0..1; r2 put b 2..3 direct  | a       | none        | never heard
+            p1 put a 0..1; r2 put b 2..3 direct  | a       | shard 4     | good
+            r2 put a 0..1 direct; p1 put b 2..3  | b a b   | none        | good
             p1 put a 0..1; r2 put b 2..3 direct  | a b     | none        | good
             p1 put a 0..1                        | a a     | none        | twice
             p1 put a 0..1                        | a a     | owner 1     | good
             p1 put a 0..1 refused                | a       | owner 1     | no write has stored
             p1 replace x a no 0..1               | a       | none        | no write has stored
-            r2 load a 0..1 direct                | a       | owner 1     | straight to the shard
+            r2 load a 0..1 direct                | a       | none        | good
             p1 idle a 0..1                       | a a!    | none        | good
             p1 idle a 0..1                       | a a! a! | owner 1     | expiry
             p1 idle a 3000..3001                 | a a!    | none        | expiry
             p1 put a 0..1                        | a a!    | none        | expiry
             """)
-    void a_listener_hears_the_writes_of_members(String text, String heard, String trouble, String expected) {
+    void a_listener_hears_the_writes(String text, String heard, String trouble, String expected) {
         WrittenHistory history = WrittenHistory.of(text);
         List<Observations.Event> events = Stream.of(heard.split(" "))
                 .map(word -> new Observations.Event(
@@ -54,6 +56,30 @@ final class BackgroundHistoriesTest {
 
         assertThat(verdict(new HeardEvents(history.operations(), history.circumstances(), disturbances(trouble))
                         .violation(events, 20_000 * MILLI)))
+                .contains(expected);
+    }
+
+    /** A dash stands for a removal, and for a key without an entry. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r2 put a 0..1 direct; p1 put b 2..3  | b a b | b | none        | good
+            r2 put a 0..1 direct; p1 put b 2..3  | b a   | b | none        | but the row holds "b"
+            r2 put a 0..1 direct; p1 put b 2..3  | b a   | b | owner 7000  | good
+            r2 put a 0..1 direct; p1 put b 2..3  | b a   | b | owner 19000 | but the row holds "b"
+            p1 put a 0..1; r2 remove 2..3        | a -   | - | none        | good
+            p1 put a 0..1; r2 remove 2..3        | a     | - | none        | but the row holds nothing
+            p1 put a 0..1; p1 put b 2..3 unknown | a     | b | none        | but the row holds "b"
+            p1 put a 0..1; p1 put b 19000..19001 | a     | b | none        | good
+            """)
+    void the_last_event_matches_the_row(String text, String heard, String row, String trouble, String expected) {
+        WrittenHistory history = WrittenHistory.of(text);
+        List<Observations.Event> events = Stream.of(heard.split(" "))
+                .map(word -> new Observations.Event(
+                        WrittenHistory.KEY, word.replace("-", Observations.Event.REMOVED), false, 6_000 * MILLI))
+                .toList();
+
+        assertThat(verdict(new HeardEvents(history.operations(), history.circumstances(), disturbances(trouble))
+                        .lastEventViolation(events, row.equals("-") ? null : row, 20_000 * MILLI)))
                 .contains(expected);
     }
 
