@@ -15,6 +15,7 @@ import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.settings.SecureSettings;
+import io.throughline.mapstore.settings.UndeclaredMapSettings;
 import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.ShardFault;
 import io.throughline.mapstore.shard.ShardLook;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the servers and settings of a grid that break a promise or cost speed. It changes nothing. Stateless. */
 public final class Inspection {
@@ -110,6 +112,19 @@ public final class Inspection {
     /** Returns Hazelcast's settings of one of the maps that are written through. Call {@link #ofSettings} first. */
     public static MapConfig firstMap(Config hazelcast, GridConfig grid) {
         return HazelcastSettings.ofStoredMaps(hazelcast, grid).get(0);
+    }
+
+    /**
+     * Returns the undeclared maps that a member would refuse, among those of Hazelcast's configuration and those given. Call {@link
+     * #ofSettings} first.
+     */
+    public static List<String> refusedMaps(Config hazelcast, GridConfig grid, List<String> inMemory) {
+        return Stream.concat(
+                        UndeclaredMapSettings.onlyIn(hazelcast, grid).stream(),
+                        inMemory.stream()
+                                .filter(map -> UndeclaredMapSettings.refusesDespite(new MapConfig(map), map, grid)))
+                .distinct()
+                .toList();
     }
 
     /** Returns the kind of a built-in type, by its name in {@code pg_type}. */

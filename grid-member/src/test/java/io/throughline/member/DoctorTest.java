@@ -178,6 +178,36 @@ class DoctorTest {
     }
 
     @Test
+    void a_file_of_an_earlier_release_gets_the_steps_of_the_upgrade() throws IOException {
+        Files.writeString(
+                folder.resolve("throughline.yaml"),
+                Files.readString(grid.configDirectory().resolve("throughline.yaml"))
+                                .replaceAll(
+                                        "(?m)^(whole-map-calls|management-center-writes|undeclared-maps|entry-ttl):.*$",
+                                        "")
+                                .replaceFirst("(?s)\nmaps:.*", "")
+                        + """
+
+                        maps:
+                          kv: {value-format: text}
+                          codes: {value-format: text, entry-ttl: row, whole-map-calls: stored}
+                        excluded-maps: ["carts-*"]
+                        """);
+        Files.writeString(
+                folder.resolve("hazelcast.yaml"),
+                Files.readString(grid.configDirectory().resolve("hazelcast.yaml"))
+                        .replace(
+                                "\n  map:\n",
+                                "\n  map:\n    orders: {backup-count: 2}\n    carts-*: {backup-count: 2}\n"));
+
+        Ended ended = doctor(folder, "--health", health(), "--json");
+
+        assertThat(ended.finding("upgrade", "excluded-maps").toString()).contains("warning", "the map 'orders'");
+        assertThat(ended.finding("upgrade", "whole-map-calls").toString()).contains("the map 'kv'");
+        assertThat(ended.finding("upgrade", "entry-ttl").toString()).contains("the map 'kv'");
+    }
+
+    @Test
     void a_heap_that_is_too_small_for_the_load_that_is_planned() throws IOException {
         Ended ended = doctor(
                 grid.configDirectory(),

@@ -22,6 +22,9 @@ import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.locks.StoredSubsystem;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.member.doctor.Diagnosis;
+import io.throughline.member.doctor.Doctor;
+import io.throughline.member.pages.GridLogin;
 import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
 import java.net.URL;
@@ -90,6 +93,7 @@ class RollingUpgradeTest {
         Files.writeString(settings(), "fallback: {cache-timeout: 1s}\n", APPEND);
         try (Load load = new Load(client.getMap("kv"));
                 ResilientClients resilient = new ResilientClients(folder, password, client)) {
+            assertDoctorNamesTheSteps(client);
             resilient.connect(release);
             assertTheCounterAndTheFenceReach(1, client);
             upgradeOneMemberAndMovePartitions(client, tables);
@@ -108,6 +112,22 @@ class RollingUpgradeTest {
         } finally {
             client.shutdown();
         }
+    }
+
+    private void assertDoctorNamesTheSteps(HazelcastInstance client) throws IOException {
+        IMap<String, String> undeclared = client.getMap("scratch");
+        undeclared.set("k", "v");
+        Path config = folder.configDirectory();
+        Path passwordFile = Files.writeString(Files.createTempFile(folder.path(), "doctor", ".password"), password);
+        GridLogin login = GridLogin.of(config, "throughline_admin", passwordFile);
+
+        Diagnosis diagnosis = Doctor.examine(
+                config, List.of(), List.of(login.pages(members.get(0).healthUrl())), login, 0, step -> {});
+
+        assertThat(diagnosis.findings())
+                .filteredOn(finding -> finding.subject().startsWith("upgrade"))
+                .anyMatch(finding -> finding.text().contains("refuses the map 'scratch'"));
+        undeclared.destroy();
     }
 
     private static void assertTheCounterAndTheFenceReach(long round, HazelcastInstance client) {

@@ -16,18 +16,15 @@ import io.throughline.member.pages.GridLogin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Joins the cluster as a client, and so also examines the members that have no health port. */
-final class ClusterFindings {
+record ClusterFindings(List<Finding> findings, Inventory memoryOnly) {
 
     private static final int CONNECT_MILLIS = 5_000;
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private ClusterFindings() {}
-
     /** @param listening the members of {@code network} in hazelcast.yaml that can be reached */
-    static List<Finding> ask(Config hazelcast, List<String> listening, GridLogin login) {
+    static ClusterFindings ask(Config hazelcast, List<String> listening, GridLogin login) {
         List<String> addresses = new ArrayList<>(listening);
         addresses.addAll(clientEndpoints(hazelcast.getAdvancedNetworkConfig()));
         if (addresses.isEmpty()) {
@@ -43,8 +40,7 @@ final class ClusterFindings {
         try {
             List<Finding> findings = new ArrayList<>();
             client.getCluster().getMembers().forEach(member -> findings.addAll(PatchFindings.of(member)));
-            findings.addAll(MemoryOnlyFindings.of(memoryOnly(client)));
-            return findings;
+            return new ClusterFindings(findings, memoryOnly(client));
         } finally {
             client.getLifecycleService().terminate();
         }
@@ -84,10 +80,7 @@ final class ClusterFindings {
         return config;
     }
 
-    private static List<Finding> notLookedAt(String reason) {
-        return Stream.concat(
-                        Stream.of(PatchFindings.notLookedAt(reason)),
-                        MemoryOnlyFindings.of(Inventory.unknown(reason)).stream())
-                .toList();
+    private static ClusterFindings notLookedAt(String reason) {
+        return new ClusterFindings(List.of(PatchFindings.notLookedAt(reason)), Inventory.unknown(reason));
     }
 }

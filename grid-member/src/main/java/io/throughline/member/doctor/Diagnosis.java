@@ -29,6 +29,7 @@ public record Diagnosis(List<Finding> findings) {
 
     private static final String NOT_STORED = "@|yellow not stored      |@";
 
+    private static final String STEP = "@|yellow step            |@";
     private static final String NOT_CHECKED = "@|yellow not checked     |@";
 
     public Diagnosis {
@@ -61,6 +62,9 @@ public record Diagnosis(List<Finding> findings) {
     private static @Nullable String label(Finding finding) {
         if (MemoryOnlyFindings.namesData(finding)) {
             return NOT_STORED;
+        }
+        if (UpgradeSteps.isStep(finding) && finding.level() == Level.FINE) {
+            return STEP;
         }
         return finding.level() == Level.FINE && !finding.checked() ? NOT_CHECKED : LABELS.get(finding.level());
     }

@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.ServerFindings;
+import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.MemberJars;
 import io.throughline.member.config.MemberSettings;
@@ -28,9 +29,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -41,6 +44,7 @@ public final class Doctor {
     private final GridLogin login;
     private final Consumer<String> progress;
     private final List<Finding> findings = new ArrayList<>();
+    private final Set<String> versions = new HashSet<>();
 
     private Doctor(Path configDirectory, GridLogin login, Consumer<String> progress) {
         this.configDirectory = configDirectory;
@@ -130,18 +134,23 @@ public final class Doctor {
                     .toList();
 
             Map<String, Long> clocks = new LinkedHashMap<>(servers.clocks());
+            Inventory memoryOnly = Inventory.unknown("the members were not asked");
             if (security != null && security.isRequired() && !login.isSecure()) {
                 findings.add(
                         new Finding(Level.WARNING, "members", "login", "they were not asked, because " + whyNoLogin())
                                 .withoutCheckOf("the members"));
             } else {
-                findings.addAll(ClusterFindings.ask(hazelcast, listening, login));
+                ClusterFindings cluster = ClusterFindings.ask(hazelcast, listening, login);
+                memoryOnly = cluster.memoryOnly();
+                findings.addAll(cluster.findings());
+                findings.addAll(MemoryOnlyFindings.of(memoryOnly));
                 askMembers(
                         health.isEmpty() && givenMembers.isEmpty() ? usualHealth(members) : health,
                         new Expected(hazelcast, grid, puts),
                         clocks);
             }
             findings.addAll(Clocks.judge(clocks));
+            findings.addAll(UpgradeSteps.of(grid, hazelcast, memoryOnly, versions));
         } catch (GridConfigException | MemberStartException e) {
             findings.add(new Finding(
                             Level.BREAKS_PROMISE, configDirectory.toString(), "files", String.valueOf(e.getMessage()))
@@ -196,6 +205,8 @@ public final class Doctor {
                     expected.puts(),
                     Duration.ofSeconds(Math.max(1, expected.map().getTimeToLiveSeconds())),
                     expected.map().getBackupCount() + 1));
+            MemberFindings.answering(figures)
+                    .forEach(member -> versions.add(member.path("version").asText()));
             MemberFindings.answering(figures).forEach(member -> askForRemarks(member, health));
             MemberFindings.answering(figures)
                     .forEach(member -> findings.addAll(

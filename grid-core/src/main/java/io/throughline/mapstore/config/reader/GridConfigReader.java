@@ -70,6 +70,11 @@ public final class GridConfigReader {
                 .orElse(null);
     }
 
+    /** Returns the keys that the file has at its top level. */
+    public static Set<String> readKeys(Path file) {
+        return read(file, Set.of(), Section::names);
+    }
+
     private GridConfig readGrid(Path file, Set<String> skipped, @Nullable Credentials login) {
         return read(
                 file,

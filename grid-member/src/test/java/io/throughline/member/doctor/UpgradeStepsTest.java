@@ -1,0 +1,57 @@
+package io.throughline.member.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.config.Config;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.mapstore.inventory.Inventory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UpgradeStepsTest {
+
+    private static final String OLD = "0.6.0 (12f44c8a00)";
+    private static final String NEW = "0.7.0 (1f2e3d4c5b)";
+    private static final String KEPT = "maps: {kv: {value-format: text}, kept: {value-format: text, keep-for: 1h}}\n";
+
+    @TempDir
+    Path folder;
+
+    private List<String> steps(String settings, String... versions) throws IOException {
+        GridConfig grid = new GridConfigReader()
+                .readWithoutLogin(Files.writeString(folder.resolve("throughline.yaml"), """
+                database: {password-env: UNUSED}
+                shards: {shard-1: {hosts: ["127.0.0.1:5432"]}}
+                """ + settings));
+        return UpgradeSteps.of(grid, new Config(), Inventory.unknown("not asked"), Set.of(versions)).stream()
+                .map(Finding::check)
+                .toList();
+    }
+
+    @Test
+    void steps_that_need_nothing_in_the_file_are_named_until_the_last_member_is_upgraded() throws IOException {
+        assertThat(steps(KEPT, OLD, NEW))
+                .containsExactly(
+                        "whole-map-calls", "entry-ttl", "lifetimes", "undeclared-maps", "management-center-writes")
+                .isEqualTo(steps(KEPT));
+        assertThat(steps(KEPT, NEW)).containsExactly("whole-map-calls", "entry-ttl");
+    }
+
+    @Test
+    void a_file_that_states_everything_needs_no_step() throws IOException {
+        assertThat(steps("""
+                undeclared-maps: refuse
+                whole-map-calls: memory
+                entry-ttl: row
+                management-center-writes: true
+                maps: {kv: {value-format: text}}
+                """, OLD)).isEmpty();
+    }
+}
