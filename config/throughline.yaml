@@ -9,7 +9,7 @@
 # resharding: false               # './grid shards enable' sets it; programs then ask the shards which shards there are
 # durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 
-# What becomes of a map that neither this file nor hazelcast.yaml names, such as a misspelt one. refuse: its operations fail, with
+# What becomes of a map that this file neither declares nor excludes, such as a misspelt one. refuse: its operations fail, with
 # the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for data that need not be stored.
 # With store it is written through, whatever the types of its keys and values (docs/guides/clients.md).
 undeclared-maps: refuse
