@@ -130,7 +130,9 @@ def connect_with(grid: GridUnderTest, tmp_path: Path) -> ConnectWith:
 
     def connect_with(maps: dict[str, Any], undeclared: str = "refuse") -> throughline.ResilientGrid:
         file = tmp_path / "throughline.yaml"
-        file.write_text(yaml.safe_dump({**yaml.safe_load(changed_settings(grid)), "maps": maps, "undeclared-maps": undeclared}))
+        settings = {**yaml.safe_load(changed_settings(grid)), "maps": maps, "undeclared-maps": undeclared}
+        del settings["excluded-maps"]
+        file.write_text(yaml.safe_dump(settings))
         return throughline.connect(file, grid.members)
 
     return connect_with
@@ -141,6 +143,13 @@ def test_an_undeclared_map_is_stored_where_the_members_look(connect_with: Connec
     with connect_with({}, "store") as resilient:
         assert resilient.map(name).put_if_absent((1, 2), {"a": 1}).applied
     assert client.get_map(name).blocking().get((1, 2)) == {"a": 1}
+
+
+def test_a_map_that_the_members_keep_in_memory_cannot_be_opened(connect_with: ConnectWith):
+    with connect_with({"*": {"key-format": "any", "value-format": "any", "semantics": "plain", "schema": "results"}}) as resilient:
+        with pytest.raises(SettingsError, match="'in_memory' stays in memory"):
+            resilient.map("in_memory")
+        assert resilient.map(f"results-{uuid4()}").put_if_absent("a", 1).applied
 
 
 @pytest.mark.parametrize(

@@ -5,6 +5,7 @@
 undeclared-maps: refuse
 # Tests look into memory with queries.
 whole-map-calls: memory
+excluded-maps: [in_memory]
 
 maps:
   kv: {value-format: text}

@@ -8,7 +8,7 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, Callable, Dict, Optional, Sequence, Type, Union
 
 from hazelcast.client import HazelcastClient
-from hazelcast.errors import HazelcastError
+from hazelcast.errors import HazelcastError, SplitBrainProtectionError
 from hazelcast.proxy.map import Map
 from hazelcast.serialization.api import StreamSerializer
 
@@ -36,6 +36,9 @@ if TYPE_CHECKING:
 
 # What a HazelcastClient has to be given as custom_serializers.
 SERIALIZERS: Dict[Type[Any], Type[StreamSerializer]] = {AttemptEnvelope: AttemptSerializer}
+
+# A member that keeps a map in memory refuses to say whether this key is locked (StorageQuestion.java).
+_STORAGE_QUESTION = "throughline.is-stored"
 
 
 def connect(
@@ -121,6 +124,19 @@ def _register(fallbacks: Fallbacks, registry: "CollectorRegistry") -> Callable[[
     return lambda: registry.unregister(metrics)
 
 
+def _require_stored(proxy: "Map[Any, Any]") -> None:
+    """On a drop-in grid, the application's settings can keep a map in memory, where no member would read a direct write."""
+    try:
+        # A member checks its majority only after it has found the map stored.
+        with suppress(SplitBrainProtectionError):
+            proxy.is_locked(_STORAGE_QUESTION).result()
+    except HazelcastError as error:
+        answer = MemberAnswer.of(error)
+        if answer.code == "ENVELOPE_INVALID":
+            raise SettingsError(answer.story) from error
+        raise
+
+
 class ResilientGrid:
     """One for an application: its connections, breakers and overlays are shared by all its maps.
 
@@ -187,7 +203,8 @@ class ResilientGrid:
         return self._client
 
     def map(self, name: str) -> ResilientMap[Any]:
-        """Raises SettingsError for a map that throughline.yaml doesn't declare, or whose declared Near Cache is not supported.
+        """Raises SettingsError for a map that throughline.yaml doesn't declare, that the members keep in memory, or whose declared Near
+        Cache is not supported.
 
         The first call for a map of a pattern waits for a member, which creates the map. The first call for a map on a table
         of yours also asks its shard for the table's columns. Raises RefusedError if the client's user may not read the map.
@@ -212,6 +229,8 @@ class ResilientGrid:
             settings = look_up(self._settings, settings, settings.user_table)
             self._fallbacks.rights.include(settings)
         proxy = self._proxy(name)
+        if settings.plain and settings.shares_table and self._settings.patterns.winner(name) == "*":
+            _require_stored(proxy)
         # A map must have one overlay, or this client could miss its own writes.
         with self._lock:
             if name not in self._maps:

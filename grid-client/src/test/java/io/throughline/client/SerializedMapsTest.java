@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
@@ -23,6 +24,7 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.partition.PartitionAware;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
@@ -155,7 +157,7 @@ class SerializedMapsTest {
                 settings,
                 Files.readString(settings)
                                 .replace("name: throughline", "name: serialized")
-                                .replaceFirst("(?s)undeclared-maps:.*", "undeclared-maps: memory\n")
+                                .replaceFirst("(?s)undeclared-maps:.*", "")
                         + """
                         members: 1
                         migration: {password-file: %s}
@@ -165,6 +167,7 @@ class SerializedMapsTest {
                           routed: {key-format: any, value-format: any}
                           intercepted: {value-format: any}
                           destroyed: {value-format: text}
+                          "*": {key-format: any, value-format: any, semantics: plain, schema: others}
                           plain: {value-format: any, semantics: plain}
                           sessions: {value-format: text, entry-ttl: row}
                           near: {key-format: any, value-format: any}
@@ -202,6 +205,10 @@ class SerializedMapsTest {
         config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
         config.addMapConfig(new MapConfig("plain").setTimeToLiveSeconds(7_200));
+        config.getMapConfig("bounded")
+                .getEvictionConfig()
+                .setEvictionPolicy(EvictionPolicy.LRU)
+                .setSize(1_000);
         config.getMapConfig("routed")
                 .setTimeToLiveSeconds(5)
                 .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
@@ -408,6 +415,20 @@ class SerializedMapsTest {
             doomed.getLifecycleService().terminate();
             await().until(member.getPartitionService()::isClusterSafe);
         }
+    }
+
+    @Test
+    void a_map_that_the_applications_settings_keep_in_memory_cannot_be_opened() {
+        try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
+            for (ResilientGrid each : List.of(grid, embedded)) {
+                assertThatThrownBy(() -> each.map("bounded").putIfAbsent("a", "direct"))
+                        .isInstanceOf(GridConfigException.class)
+                        .hasMessageContaining("'bounded' stays in memory, because an eviction policy bounds it");
+                each.map("unbounded").putIfAbsent("a", "direct");
+            }
+        }
+        assertThat(client.getMap("unbounded").get("a")).isEqualTo("direct");
+        assertThat(client.getMap("bounded").isLocked("a")).isFalse();
     }
 
     @Test

@@ -1,18 +1,23 @@
 package io.throughline.client;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.bundle.SharedLibraries;
+import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.access.ClientLogin;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.hazelcast.access.StorageQuestion;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.function.BiPredicate;
@@ -34,6 +39,10 @@ public final class ResilientGrid implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final DirectGrid shards;
     private final Fallbacks fallbacks;
+
+    /** The maps of a drop-in grid that a member has called stored, so that opening one again waits for nobody. */
+    private final Cache<String, Boolean> stored =
+            Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build();
 
     private ResilientGrid(HazelcastInstance hazelcast, DirectGrid shards, MeterRegistry meters) {
         this.hazelcast = hazelcast;
@@ -89,7 +98,7 @@ public final class ResilientGrid implements AutoCloseable {
      *
      * @param <V> as the map's {@code value-format} has it: {@code String} for text, {@code HazelcastJsonValue} for json,
      *     {@code byte[]} for binary, every class for any, a Compact class for columns; another type is refused by the first operation that meets it
-     * @throws GridConfigException if throughline.yaml has no such map, or the map has another {@code key-format}
+     * @throws GridConfigException if throughline.yaml has no such map, the members keep it in memory, or it has another {@code key-format}
      * @throws RefusedException if the client's user may not read the map
      */
     public <V> ResilientMap<V> map(String name) {
@@ -102,7 +111,7 @@ public final class ResilientGrid implements AutoCloseable {
      * @param keyType {@code String} for text, {@code Long} for long, {@code Integer} for integer, {@code UUID} for uuid, and the
      *     class of your keys for any
      * @param <V> as for {@link #map(String)}
-     * @throws GridConfigException if throughline.yaml has no such map, or the map's keys have another type
+     * @throws GridConfigException if throughline.yaml has no such map, the members keep it in memory, or its keys have another type
      */
     public <K, V> ResilientKeyedMap<K, V> map(String name, Class<K> keyType) {
         return new ResilientKeyedMap<>(hazelcast, name, rows(name, keyType), fallbacks);
@@ -123,7 +132,22 @@ public final class ResilientGrid implements AutoCloseable {
                 throw answer.isDenial() ? answer.refusal(failure) : failure;
             }
         }
+        if (shards.config().map(name).filter(MapPatterns::yields).isPresent() && stored.getIfPresent(name) == null) {
+            requireStored(name);
+            stored.put(name, true);
+        }
         return shards.map(name, keyType);
+    }
+
+    private void requireStored(String name) {
+        try {
+            StorageQuestion.ask(hazelcast, name);
+        } catch (HazelcastException failure) {
+            MemberAnswer answer = MemberAnswer.of(failure);
+            throw answer.code() == ErrorCode.ENVELOPE_INVALID
+                    ? new GridConfigException(answer.story(), failure)
+                    : failure;
+        }
     }
 
     /**

@@ -9,7 +9,10 @@ import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.StorageAnswers;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.StorageQuestion;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.node.MapConfigs;
@@ -74,6 +77,9 @@ final class ConfiguredMaps {
         }
         if (!grid.patterns().isEmpty()) {
             grid.patterns().leaveInMemory(lookup::whyInMemory);
+            StorageAnswers answers = new StorageAnswers(member, grid);
+            hooks.messages().add(ClientMessages.Stage.STORAGE_QUESTIONS, answers);
+            member.hazelcast().getUserContext().put(StorageQuestion.KEY, answers);
         }
         if (hasPlainMaps()) {
             hooks.maps().cloneForProcessors(this::holdsPlainObjects);

@@ -47,6 +47,8 @@ public final class ClientMessages {
         ADDED_SETTINGS,
         /** Answers requests for the list of distributed objects. */
         OBJECT_LISTS,
+        /** Tells resilient clients that a map stays in memory. */
+        STORAGE_QUESTIONS,
         /** Serves requests for the cluster view, and passes the client on to other members. */
         SHARED_VIEWS,
         /** Answers calls on a whole map from its rows. */
