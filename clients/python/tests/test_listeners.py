@@ -1,16 +1,16 @@
 """Entry events: one for each write that was stored, none for one that was refused."""
 
 import queue
-import time
 from contextlib import contextmanager
 from typing import Any, Iterator
 
 import pytest
+from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
 from hazelcast.proxy.map import BlockingMap
 
-from memory import await_gone, may_have_expired
+from memory import await_gone
 from patience import PATIENCE
 from throughline import ResilientGrid
 
@@ -18,17 +18,12 @@ from throughline import ResilientGrid
 class Events:
     def __init__(self) -> None:
         self._queue: queue.Queue[tuple[str, Any, Any, Any]] = queue.Queue()
-        self._created = time.monotonic()
 
     def take(self, kind: str):
         return lambda event: self._queue.put((kind, event.key, event.value, event.old_value))
 
-    def next(self, with_expiry: bool = False) -> tuple[str, Any, Any, Any]:
-        """Skips an expiry that the test does not wait for, unless it came too early."""
-        while True:
-            event = self._queue.get(timeout=PATIENCE)
-            if with_expiry or event[0] != "expired" or not may_have_expired(self._created):
-                return event
+    def next(self) -> tuple[str, Any, Any, Any]:
+        return self._queue.get(timeout=PATIENCE)
 
     def assert_none_left(self) -> None:
         assert self._queue.empty()
@@ -57,7 +52,7 @@ def test_each_write_that_was_stored_has_its_event(kv: BlockingMap, key: str):
     with events_of(kv, key) as events:
         kv.set(key, "one")
         assert events.next() == ("added", key, "one", None)
-        kv.put(key, "two", ttl=3600)
+        kv.put(key, "two")
         assert events.next() == ("updated", key, "two", "one")
         with pytest.raises(HazelcastError):
             kv.put(key, 5)
@@ -67,30 +62,31 @@ def test_each_write_that_was_stored_has_its_event(kv: BlockingMap, key: str):
         assert events.next() == ("removed", key, None, "three")
         kv.put_all({key: "four"})
         assert events.next() == ("added", key, "four", None)
-        # Evict and delete have an event only for an entry in memory. A put's event is the same after an expiry.
-        kv.put(key, "four", ttl=3600)
-        assert events.next() == ("updated", key, "four", "four")
         kv.evict(key)
-        assert events.next() == ("evicted", key, None, "four")
-        kv.get(key)
-        assert events.next() == ("loaded", key, "four", None)
-        kv.put(key, "four", ttl=3600)
-        assert events.next() == ("updated", key, "four", "four")
+        kv.set(key, "five")
+        assert events.next() == ("updated", key, "five", "four")
+        kv.evict(key)
         kv.delete(key)
-        assert events.next() == ("removed", key, None, "four")
+        assert events.next() == ("removed", key, None, None)
         events.assert_none_left()
 
 
-def test_expiry_and_refill_have_their_events(documents: BlockingMap, key: str):
+def test_nobody_hears_of_a_copy_that_leaves_or_enters_memory(documents: BlockingMap, key: str):
     document = HazelcastJsonValue('{"a": 1}')
     with events_of(documents, key) as events:
         documents.set(key, document)
         assert events.next() == ("added", key, document, None)
-        # An expired entry is noticed by the next one who asks for it, or by a cleaner that comes round now and then.
         await_gone(documents, key)
         assert documents.get(key) == document
-        assert events.next(with_expiry=True) == ("expired", key, None, document)
-        assert events.next(with_expiry=True) == ("loaded", key, document, None)
+        documents.remove(key)
+        assert events.next() == ("removed", key, None, document)
+
+
+def test_an_entry_that_ends_has_its_event(client: HazelcastClient, key: str):
+    codes = client.get_map("codes").blocking()
+    with events_of(codes, key) as events:
+        codes.set(key, "short", ttl=0.1)
+        assert [events.next(), events.next()] == [("added", key, "short", None), ("expired", key, None, "short")]
 
 
 def test_each_direct_write_has_its_event(kv: BlockingMap, patient_grid: ResilientGrid, key: str):
