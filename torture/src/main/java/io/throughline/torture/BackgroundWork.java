@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Checks what members do for the plain map after they have answered: its events, its query caches and its idle times. Stateless. */
+/** Checks what members do after they have answered: the plain map's events and query caches, and idle times. Stateless. */
 final class BackgroundWork {
 
     private BackgroundWork() {}
@@ -32,10 +32,16 @@ final class BackgroundWork {
                 .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()))
                 .forEach((key, history) -> {
                     Workload kind = Workload.ofKey(key);
-                    if (kind.map() != MapName.PLAIN) {
+                    if (kind.map() != MapName.PLAIN && !kind.hasMaxIdle()) {
                         return;
                     }
                     Disturbances disturbances = disturbances(troubles.of(history.get(0)), splits);
+                    if (kind.hasMaxIdle()) {
+                        IdleEntries.violation(history, disturbances).ifPresent(findings::add);
+                    }
+                    if (kind.map() != MapName.PLAIN) {
+                        return;
+                    }
                     HeardEvents heard = new HeardEvents(history, circumstances, disturbances);
                     List<Observations.Event> ofKey = events.getOrDefault(key, List.of());
                     heard.violation(ofKey, seen.until()).ifPresent(findings::add);
@@ -43,9 +49,7 @@ final class BackgroundWork {
                             .findFirst()
                             .flatMap(row -> heard.lastEventViolation(ofKey, row.value(), seen.until()))
                             .ifPresent(findings::add);
-                    if (kind == Workload.IDLE) {
-                        IdleEntries.violation(history, disturbances).ifPresent(findings::add);
-                    } else if (kind == Workload.WATCHED) {
+                    if (kind == Workload.WATCHED) {
                         CachedQueries queries = new CachedQueries(history, circumstances, disturbances);
                         seen.caches().forEach(cache -> queries.violation(cache).ifPresent(findings::add));
                     }

@@ -148,13 +148,8 @@ final class BackgroundHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "lasting-1, 20000, false, GOOD",
-        "lasting-1, 20000, true, VIOLATED",
-        "lasting-1, 31000, false, VIOLATED",
-        "mixed-1, 20000, false, VIOLATED"
-    })
-    void a_long_time_to_live_keeps_an_old_value_only_if_the_eviction_fails(
+    @CsvSource({"lasting-1, 4000, false, GOOD", "lasting-1, 4000, true, VIOLATED", "lasting-1, 20000, false, VIOLATED"})
+    void a_copy_keeps_an_old_value_only_if_the_eviction_fails_and_only_for_one_ttl(
             String key, int read, boolean evicted, Verdict expected) {
         WrittenHistory history =
                 WrittenHistory.of("p1 put a 0..1; r2 load b 2..3 direct; p1 get a " + read + ".." + read);
