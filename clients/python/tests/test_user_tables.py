@@ -110,11 +110,7 @@ def shop() -> Iterator[GridUnderTest]:
 
     def run(*arguments: str) -> None:
         environment = {**os.environ, "GRID_JVM_OPTIONS": "-XX:TieredStopAtLevel=1"}
-        subprocess.run(
-            [os.environ["GRID_COMMAND"], *arguments, "--dir", directory],
-            check=True,
-            env=environment,
-        )
+        subprocess.run([os.environ["GRID_COMMAND"], *arguments, "--dir", directory], check=True, env=environment)
 
     if directory.exists():
         run("destroy", "--yes")  # A killed run has left it behind.
@@ -139,9 +135,7 @@ def shop() -> Iterator[GridUnderTest]:
 @pytest.fixture
 def resilient(shop: GridUnderTest) -> Iterator[throughline.ResilientGrid]:
     """Its client outlasts a stalled member."""
-    with throughline.connect(
-        shop.settings_file, shop.members, heartbeat_timeout=600
-    ) as resilient:
+    with throughline.connect(shop.settings_file, shop.members, heartbeat_timeout=600) as resilient:
         yield resilient
 
 
@@ -161,23 +155,17 @@ def value(**fields: object) -> HazelcastJsonValue:
 
 
 def name_in(database: psycopg.Connection, key: int) -> str | None:
-    return database.execute(
-        "SELECT (SELECT name FROM customers WHERE id = %s)", [key]
-    ).fetchone()[0]
+    return database.execute("SELECT (SELECT name FROM customers WHERE id = %s)", [key]).fetchone()[0]
 
 
 def test_the_stock_client_reads_and_writes_rows(resilient, database):
     plain = resilient.hazelcast.get_map("tickets").blocking()
-    (key,) = database.execute(
-        "INSERT INTO tickets (title) VALUES ('open') RETURNING id"
-    ).fetchone()
+    (key,) = database.execute("INSERT INTO tickets (title) VALUES ('open') RETURNING id").fetchone()
 
     assert plain.get(key).loads() == {"id": key, "title": "open"}
     plain.put(key, value(title="closed"))
 
-    assert database.execute(
-        "SELECT title FROM tickets WHERE id = %s", [key]
-    ).fetchone() == ("closed",)
+    assert database.execute("SELECT title FROM tickets WHERE id = %s", [key]).fetchone() == ("closed",)
 
 
 def test_a_put_and_a_get_reach_the_row(resilient, database, key):
@@ -187,19 +175,13 @@ def test_a_put_and_a_get_reach_the_row(resilient, database, key):
     assert customers.get(key).value.loads()["name"] == "Ada"
 
 
-def test_without_the_member_every_key_goes_to_the_tables_shard(
-    shop, resilient, database
-):
+def test_without_the_member_every_key_goes_to_the_tables_shard(shop, resilient, database):
     customers = resilient.map("customers")
     keys = [next(_KEYS) for _ in range(12)]
-    written = HazelcastJsonValue(
-        '{"name": "Ada", "share": 0.10000000000000000001, "seen": "2026-01-31T13:30:00+01:00", "shout": ""}'
-    )
+    written = HazelcastJsonValue('{"name": "Ada", "share": 0.10000000000000000001, "seen": "2026-01-31T13:30:00+01:00", "shout": ""}')
 
     with shop.stalled(shop.members[0]):
-        assert customers.put_all(dict.fromkeys(keys, written)) == dict.fromkeys(
-            keys, ServedBy.SHARD
-        )
+        assert customers.put_all(dict.fromkeys(keys, written)) == dict.fromkeys(keys, ServedBy.SHARD)
         readings = customers.get_all(keys)
 
     for key in keys:
@@ -215,26 +197,17 @@ def test_a_late_attempt_is_refused_after_a_fallback(resilient, database, key):
     write = operations._write(route, Kind.PUT, '{"name": "direct"}')
     # The deadline is still ahead when the attempt arrives, so only the key's guard can refuse it.
     sent = route.shard.attempt(42, seconds=40)
-    assert route.shard.write(
-        write, sent, Sending(), route.shard.patience(route.operation)
-    ).applied
+    assert route.shard.write(write, sent, Sending(), route.shard.patience(route.operation)).applied
 
     with pytest.raises(HazelcastError, match="ATTEMPT_OVERTAKEN"):
-        operations._cache.set(
-            key, AttemptEnvelope(sent.attempt, value(name="late")), 0
-        ).result()
+        operations._cache.set(key, AttemptEnvelope(sent.attempt, value(name="late")), 0).result()
 
     assert name_in(database, key) == "direct"
 
 
-def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(
-    resilient, database, monkeypatch
-):
+def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(resilient, database, monkeypatch):
     monkeypatch.setattr(Breaker, "allows", lambda _: False)
-    customers, (first, second, third, bad) = (
-        resilient._operations("customers"),
-        (next(_KEYS) for _ in range(4)),
-    )
+    customers, (first, second, third, bad) = resilient._operations("customers"), (next(_KEYS) for _ in range(4))
     with piling_up(resilient):
         puts = [
             customers.put(second, value(name="Grace", share=2)),
@@ -244,24 +217,14 @@ def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(
         ]
     assert {put.result(PATIENCE) for put in puts} == {ServedBy.SHARD}
     query = 'SELECT name, "100%% sure?" FROM customers WHERE id = ANY (%s) ORDER BY id'
-    assert database.execute(query, [[first, second, third]]).fetchall() == [
-        ("Ada", None),
-        ("Grace Hopper", 2),
-        ("Edsger", None),
-    ]
+    assert database.execute(query, [[first, second, third]]).fetchall() == [("Ada", None), ("Grace Hopper", 2), ("Edsger", None)]
 
     with piling_up(resilient):
         refused = customers.put(bad, value(name="bad", share=-1))
-        others = [
-            customers.put(first, value(name="Ada Lovelace")),
-            customers.remove(second),
-            customers.remove(third),
-        ]
+        others = [customers.put(first, value(name="Ada Lovelace")), customers.remove(second), customers.remove(third)]
     assert refused.exception(60).code == "DATABASE_REFUSED"
     assert {call.result(PATIENCE) for call in others} == {ServedBy.SHARD}
-    assert database.execute(query, [[first, second, third, bad]]).fetchall() == [
-        ("Ada Lovelace", None)
-    ]
+    assert database.execute(query, [[first, second, third, bad]]).fetchall() == [("Ada Lovelace", None)]
 
 
 def test_conditions_are_decided_by_the_row(resilient, database, key):
@@ -270,14 +233,8 @@ def test_conditions_are_decided_by_the_row(resilient, database, key):
     row = customers.put_if_absent(key, value(name="Grace")).current
     assert not customers.replace(key, value(name="other"), value(name="Grace")).applied
     assert customers.replace(key, row, value()).applied
-    assert customers.replace(
-        key, value(**dict(sorted(row.loads().items()))), value(name="Grace")
-    ).applied
-    assert customers.replace(key, row, value(name="Edsger")).current.loads() == {
-        **row.loads(),
-        "name": "Grace",
-        "shout": "GRACE",
-    }
+    assert customers.replace(key, value(**dict(sorted(row.loads().items()))), value(name="Grace")).applied
+    assert customers.replace(key, row, value(name="Edsger")).current.loads() == {**row.loads(), "name": "Grace", "shout": "GRACE"}
 
     customers.remove(key)
 
@@ -288,10 +245,7 @@ def test_conditions_are_decided_by_the_row(resilient, database, key):
 def test_a_violation_is_refused(resilient, database, key):
     customers = resilient.map("customers")
     customers.put_if_absent(next(_KEYS), value(name="Ada", email="ada@example.com"))
-    for state, fields in (
-        ("23514", {"share": -1}),
-        ("23505", {"email": "ada@example.com"}),
-    ):
+    for state, fields in (("23514", {"share": -1}), ("23505", {"email": "ada@example.com"})):
         with pytest.raises(RefusedError, match=state):
             customers.put_if_absent(key, value(name="Grace", **fields))
     # If the member is slow, the put falls back, and the client cannot know what the member will do.
@@ -318,25 +272,17 @@ def test_what_postgresql_would_misread_is_refused(resilient, key, text, words):
 def test_odd_names_and_a_key_column_of_text(resilient):
     odd = resilient.map("odd")
     assert odd.put_if_absent("abc", value(waits=["1 day"])).applied
-    assert odd.put_if_absent("abc", value()).current.loads() == {
-        "number": 1,
-        "code": "abc",
-        "waits": ["1 day"],
-    }
+    assert odd.put_if_absent("abc", value()).current.loads() == {"number": 1, "code": "abc", "waits": ["1 day"]}
     with pytest.raises(RefusedError, match="KEY_INVALID"):
         odd.put("abc ", value())
 
 
-def test_a_trigger_has_the_search_path_and_the_zone_of_the_database(
-    resilient, database
-):
+def test_a_trigger_has_the_search_path_and_the_zone_of_the_database(resilient, database):
     books = resilient.map("books")
     assert books.put_if_absent("Emma", value()).applied
     row = books.put_if_absent("Emma", value()).current
     assert books.replace("Emma", row, row).applied
-    assert database.execute("SELECT DISTINCT zone FROM public.writer").fetchall() == [
-        ("Asia/Tokyo",)
-    ]
+    assert database.execute("SELECT DISTINCT zone FROM public.writer").fetchall() == [("Asia/Tokyo",)]
 
 
 def test_a_zone_from_the_environment_is_warned_of(resilient, monkeypatch, caplog):
@@ -351,20 +297,12 @@ def test_a_write_takes_no_value_from_under_a_sequence(resilient):
         books.put_if_absent("Ulysses", value(id=900))
     assert books.put_if_absent("Ulysses", value()).applied
     with pytest.raises(RefusedError, match=r"id = 900.*from a sequence"):
-        books.replace(
-            "Ulysses", books.put_if_absent("Ulysses", value()).current, value(id=900)
-        )
+        books.replace("Ulysses", books.put_if_absent("Ulysses", value()).current, value(id=900))
 
 
-def test_a_write_reaches_its_generated_key_and_no_other(
-    resilient, database, monkeypatch
-):
+def test_a_write_reaches_its_generated_key_and_no_other(resilient, database, monkeypatch):
     monkeypatch.setattr(Breaker, "allows", lambda _: False)
-    logins, ada, eve = (
-        resilient.map("logins"),
-        composite_key(1, "ada"),
-        value(name="Eve"),
-    )
+    logins, ada, eve = resilient.map("logins"), composite_key(1, "ada"), value(name="Eve")
     with pytest.raises(RefusedError, match="does not generate this key"):
         logins.put_if_absent(ada, eve)
     assert logins.put_if_absent(ada, value(name="Ada")).applied
@@ -402,9 +340,7 @@ def test_the_client_accepts_the_same_unique_indexes_as_the_members(shop):
 
     assert key_of("b,d") == ["b", "d"]
     assert key_of("d") == ["d"]
-    with pytest.raises(
-        SettingsError, match="no deferrable index may have the same columns"
-    ):
+    with pytest.raises(SettingsError, match="no deferrable index may have the same columns"):
         key_of("a,b")
     with pytest.raises(SettingsError, match="must have their collations"):
         key_of("c,d")
@@ -461,37 +397,18 @@ def test_a_row_that_is_read_and_put_back_changes_in_no_other_column(
 
 def test_every_call_works_with_a_key_of_several_columns(patient, database, path, key):
     lines = patient.map("lines")
-    one, two, three, four, five, six = keys = [
-        composite_key(key, line) for line in range(1, 7)
-    ]
+    one, two, three, four, five, six = keys = [composite_key(key, line) for line in range(1, 7)]
     # A statement that compared each column by itself would reach this row too.
-    other, neighbour = (
-        next(_KEYS),
-        'SELECT item FROM order_lines WHERE "order %%s" = %s AND line = 1',
-    )
+    other, neighbour = next(_KEYS), "SELECT item FROM order_lines WHERE \"order %%s\" = %s AND line = 1"
     database.execute("INSERT INTO order_lines VALUES (1, %s, 'untouched')", [other])
 
     def rows() -> list[tuple]:
-        return database.execute(
-            'SELECT line, item, amount FROM order_lines WHERE "order %%s" = %s ORDER BY line',
-            [key],
-        ).fetchall()
+        return database.execute('SELECT line, item, amount FROM order_lines WHERE "order %%s" = %s ORDER BY line', [key]).fetchall()
 
     assert lines.put(one, value(order=key, line=1, item="nut", amount=1)) is path
-    assert lines.put_all({one: value(amount=2), two: value(item="bolt")}) == {
-        one: path,
-        two: path,
-    }
+    assert lines.put_all({one: value(amount=2), two: value(item="bolt")}) == {one: path, two: path}
     assert lines.put_each({three: value(item="pin")})[three].or_raise() is path
-    assert set(
-        lines.put_all_direct(
-            {
-                four: value(amount=4),
-                five: value(amount=5),
-                composite_key(other, 4): value(),
-            }
-        )
-    ) >= {four, five}
+    assert set(lines.put_all_direct({four: value(amount=4), five: value(amount=5), composite_key(other, 4): value()})) >= {four, five}
     assert lines.put_if_absent(six, value(item="cog")).applied
     row = lines.put_if_absent(six, value(item="other")).current
     assert row.loads() == {"line": 6, "order": key, "item": "cog", "amount": None}
@@ -499,61 +416,25 @@ def test_every_call_works_with_a_key_of_several_columns(patient, database, path,
     assert lines.replace(six, row, value(amount=6)).applied
     lines.remove(three)
 
-    assert rows() == [
-        (1, "nut", 2),
-        (2, "bolt", None),
-        (4, None, 4),
-        (5, None, 5),
-        (6, "cog", 6),
-    ]
+    assert rows() == [(1, "nut", 2), (2, "bolt", None), (4, None, 4), (5, None, 5), (6, "cog", 6)]
     assert database.execute(neighbour, [other]).fetchall() == [("untouched",)]
     # A client answers with its own recent writes, so these are rows that it has not written.
-    database.execute(
-        "INSERT INTO order_lines VALUES (7, %s, 'seven'), (8, %s, 'eight')",
-        [key, other],
-    )
-    seven, eight, absent = (
-        composite_key(key, 7),
-        composite_key(other, 8),
-        composite_key(key, 8),
-    )
-    assert lines.get(seven) == throughline.Reading(
-        lines.get_each([seven])[seven].or_raise().value, path
-    )
-    found = {
-        key: reading.value and reading.value.loads()["item"]
-        for key, reading in lines.get_all([seven, eight, absent]).items()
-    }
+    database.execute("INSERT INTO order_lines VALUES (7, %s, 'seven'), (8, %s, 'eight')", [key, other])
+    seven, eight, absent = composite_key(key, 7), composite_key(other, 8), composite_key(key, 8)
+    assert lines.get(seven) == throughline.Reading(lines.get_each([seven])[seven].or_raise().value, path)
+    found = {key: reading.value and reading.value.loads()["item"] for key, reading in lines.get_all([seven, eight, absent]).items()}
     assert found == {seven: "seven", eight: "eight", absent: None}
-    assert [reading.value is None for reading in lines.get_all(keys).values()] == [
-        False,
-        False,
-        True,
-        False,
-        False,
-        False,
-    ]
+    assert [reading.value is None for reading in lines.get_all(keys).values()] == [False, False, True, False, False, False]
 
 
-def test_a_batch_removes_only_the_rows_of_its_keys(
-    resilient, database, monkeypatch, key
-):
+def test_a_batch_removes_only_the_rows_of_its_keys(resilient, database, monkeypatch, key):
     monkeypatch.setattr(Breaker, "allows", lambda _: False)
     lines, other = resilient._operations("lines"), next(_KEYS)
-    database.execute(
-        "INSERT INTO order_lines SELECT line, id FROM generate_series(1, 2) AS line, unnest(%s) AS id",
-        [[key, other]],
-    )
+    database.execute("INSERT INTO order_lines SELECT line, id FROM generate_series(1, 2) AS line, unnest(%s) AS id", [[key, other]])
     with piling_up(resilient):
-        removes = [
-            lines.remove(composite_key(key, 1)),
-            lines.remove(composite_key(other, 2)),
-        ]
+        removes = [lines.remove(composite_key(key, 1)), lines.remove(composite_key(other, 2))]
     assert {remove.result(PATIENCE) for remove in removes} == {ServedBy.SHARD}
-    left = database.execute(
-        'SELECT "order %%s", line FROM order_lines WHERE "order %%s" = ANY (%s) ORDER BY 1',
-        [[key, other]],
-    )
+    left = database.execute('SELECT "order %%s", line FROM order_lines WHERE "order %%s" = ANY (%s) ORDER BY 1', [[key, other]])
     assert left.fetchall() == [(key, 2), (other, 1)]
 
 
@@ -562,17 +443,9 @@ def test_a_link_table_has_rows_without_other_columns(patient, database, path):
     first, second = composite_key(person, '"é\n'), composite_key(person, "😀\\'")
 
     def clubs() -> set[str]:
-        return {
-            club
-            for (club,) in database.execute(
-                "SELECT club FROM memberships WHERE person = %s", [person]
-            )
-        }
+        return {club for (club,) in database.execute("SELECT club FROM memberships WHERE person = %s", [person])}
 
-    assert [
-        memberships.put(first, value()),
-        memberships.put(first, value(person=str(person).upper())),
-    ] == [path, path]
+    assert [memberships.put(first, value()), memberships.put(first, value(person=str(person).upper()))] == [path, path]
     assert memberships.put_if_absent(second, value()).applied
     row = memberships.put_if_absent(second, value()).current
     assert row.loads() == {"person": str(person), "club": "😀\\'"}
@@ -585,19 +458,12 @@ def test_a_link_table_has_rows_without_other_columns(patient, database, path):
 @pytest.mark.parametrize(
     ("name", "good", "misspelt", "impossible"),
     [
-        (
-            "links",
-            composite_key("mail", True, "de"),
-            '["mail", true, "de "]',
-            composite_key("fax", True, "de"),
-        ),
+        ("links", composite_key("mail", True, "de"), '["mail", true, "de "]', composite_key("fax", True, "de")),
         ("countries", "deu", "deu ", "deut"),
         ("days", "2026-01-31", " 2026-01-31", "2026-02-30"),
     ],
 )
-def test_enums_booleans_padded_texts_and_dates_are_keys(
-    patient, database, path, name, good, misspelt, impossible
-):
+def test_enums_booleans_padded_texts_and_dates_are_keys(patient, database, path, name, good, misspelt, impossible):
     rows = patient.map(name)
     assert rows.put_if_absent(good, value(amount=1)).applied
     row = rows.put_if_absent(good, value()).current
@@ -613,50 +479,26 @@ def test_enums_booleans_padded_texts_and_dates_are_keys(
     assert database.execute(f"SELECT amount FROM {name}").fetchall() == []
 
 
-def test_dates_and_times_in_a_key_do_not_depend_on_the_zone_of_the_database(
-    patient, database, path, key
-):
+def test_dates_and_times_in_a_key_do_not_depend_on_the_zone_of_the_database(patient, database, path, key):
     readings, day = patient.map("readings"), date(2026, 1, 1) + timedelta(key)
-    local, at = (
-        datetime(2026, 1, 31, 13, 30, 0, 500_000),
-        datetime(2026, 1, 31, 13, 30, 0, 1, timezone(timedelta(hours=1))),
-    )
-    assert (
-        readings.put(composite_key(day, local, at), value(level=1, at=at.isoformat()))
-        is path
-    )
-    assert database.execute(
-        "SELECT local, at, level FROM readings WHERE day = %s", [day]
-    ).fetchall() == [(local, at, 1)]
+    local, at = datetime(2026, 1, 31, 13, 30, 0, 500_000), datetime(2026, 1, 31, 13, 30, 0, 1, timezone(timedelta(hours=1)))
+    assert readings.put(composite_key(day, local, at), value(level=1, at=at.isoformat())) is path
+    assert database.execute("SELECT local, at, level FROM readings WHERE day = %s", [day]).fetchall() == [(local, at, 1)]
 
-    database.execute(
-        "INSERT INTO readings VALUES (%s, '-infinity', 'infinity', 2), (%s, %s, %s, 3)",
-        [day, day, datetime.min, at],
-    )
-    found = readings.get_all(
-        [
-            composite_key(day, "-infinity", "infinity"),
-            composite_key(day, datetime.min, at),
-        ]
-    )
+    database.execute("INSERT INTO readings VALUES (%s, '-infinity', 'infinity', 2), (%s, %s, %s, 3)", [day, day, datetime.min, at])
+    found = readings.get_all([composite_key(day, "-infinity", "infinity"), composite_key(day, datetime.min, at)])
     assert [reading.value.loads()["level"] for reading in found.values()] == [2, 3]
 
 
-def test_a_late_attempt_on_a_key_of_several_columns_is_refused_after_a_fallback(
-    resilient, database, key
-):
+def test_a_late_attempt_on_a_key_of_several_columns_is_refused_after_a_fallback(resilient, database, key):
     operations, line = resilient.map("lines")._operations, composite_key(key, 1)
     route = operations._route(Verb.PUT, line)
     sent = route.shard.attempt(42, seconds=40)
     write = operations._write(route, Kind.PUT, '{"item": "direct"}')
-    assert route.shard.write(
-        write, sent, Sending(), route.shard.patience(route.operation)
-    ).applied
+    assert route.shard.write(write, sent, Sending(), route.shard.patience(route.operation)).applied
 
     with pytest.raises(HazelcastError, match="ATTEMPT_OVERTAKEN"):
-        operations._cache.set(
-            line, AttemptEnvelope(sent.attempt, value(item="late")), 0
-        ).result()
+        operations._cache.set(line, AttemptEnvelope(sent.attempt, value(item="late")), 0).result()
 
 
 def test_a_key_of_several_columns_that_could_reach_another_row_is_refused(resilient):
@@ -672,16 +514,9 @@ def test_a_key_of_several_columns_that_could_reach_another_row_is_refused(resili
     with pytest.raises(RefusedError, match="KEY_INVALID.*3 characters"):
         resilient.map("memberships").put(composite_key(person, "abc "), value())
     with pytest.raises(RefusedError, match="KEY_INVALID.*3 digits"):
-        resilient.map("readings").put(
-            composite_key(
-                "infinity", datetime(2026, 1, 1, microsecond=100), "infinity"
-            ),
-            value(),
-        )
+        resilient.map("readings").put(composite_key("infinity", datetime(2026, 1, 1, microsecond=100), "infinity"), value())
     with pytest.raises(RefusedError, match="from a sequence"):
-        resilient.map("invoices").put_if_absent(
-            composite_key("acme", 1), value(paid=True)
-        )
+        resilient.map("invoices").put_if_absent(composite_key("acme", 1), value(paid=True))
 
 
 @dataclass
@@ -706,9 +541,7 @@ class RecordSerializer(CompactSerializer):
 
 def test_a_plain_client_reads_and_writes_compact_records(shop):
     client = HazelcastClient(
-        cluster_name="throughline",
-        cluster_members=shop.members,
-        compact_serializers=[RecordSerializer()],
+        cluster_name="throughline", cluster_members=shop.members, compact_serializers=[RecordSerializer()]
     )
     try:
         records = client.get_map("records").blocking()

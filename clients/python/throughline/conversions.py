@@ -32,28 +32,17 @@ class Conversions:
         return self.keys.column(self._serialization.key(key) if self._any_keys else key)
 
     def value_column(self, value: object) -> Column:
-        return self.values.column(
-            self._serialization.value(value)
-            if self._any_values
-            else self.document(value)
-        )
+        return self.values.column(self._serialization.value(value) if self._any_values else self.document(value))
 
     def document(self, value: object) -> object:
         """Turns a dict or a list of a JSON map into a Document, and returns any other value as it is."""
         return as_document(value, self._rows) if self._json_values else value
 
     def for_stand_in(self, value: object) -> Any:
-        return (
-            self._serialization.value_now(value)
-            if self._any_values and main_thread.is_current()
-            else value
-        )
+        return self._serialization.value_now(value) if self._any_values and main_thread.is_current() else value
 
     def snapshots(self, key: object, *values: object) -> list[Any]:
-        return [
-            self._snapshot(key, self._any_keys),
-            *(self._snapshot(value, self._any_values) for value in values),
-        ]
+        return [self._snapshot(key, self._any_keys), *(self._snapshot(value, self._any_values) for value in values)]
 
     def _snapshot(self, thing: object, is_any: bool) -> object:
         if is_any:

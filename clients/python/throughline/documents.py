@@ -15,9 +15,7 @@ class Document(HazelcastJsonValue):
 
     def is_spelt_by(self, stored: object) -> bool:
         try:
-            return isinstance(stored, HazelcastJsonValue) and _usual_text(
-                stored
-            ) == _usual_text(self)
+            return isinstance(stored, HazelcastJsonValue) and _usual_text(stored) == _usual_text(self)
         except ValueError:  # Python refuses to read a very long number.
             return False
 
@@ -31,13 +29,9 @@ def as_document(value: object, is_row: bool = False) -> object:
             exact_text(value) if is_row else json.dumps(value, allow_nan=False)
         )
     except TypeError as error:
-        raise InvalidRow(
-            "VALUE_TYPE", f"the value cannot be written as JSON: {error}"
-        ) from None
+        raise InvalidRow("VALUE_TYPE", f"the value cannot be written as JSON: {error}") from None
     except (ValueError, RecursionError) as error:
-        raise InvalidRow(
-            "VALUE_JSON_INVALID", f"the value cannot be written as JSON: {error}"
-        ) from None
+        raise InvalidRow("VALUE_JSON_INVALID", f"the value cannot be written as JSON: {error}") from None
 
 
 def _usual_text(value: HazelcastJsonValue) -> str:

@@ -47,23 +47,11 @@ class TableStatements:
         self._keys = f"%(keys)s::{key_type}[]"
         self._key_names = [identifier(part.name) for part in shape.key_parts]
         first = f"target.{self._key_names[0]}"
-        self._key = (
-            SpeltColumns(self._name, shape.key_parts, self._keys)
-            if shape.has_spelt_key
-            else OneColumn(first, self._keys)
-        )
+        self._key = SpeltColumns(self._name, shape.key_parts, self._keys) if shape.has_spelt_key else OneColumn(first, self._keys)
         self._key_is_generated = any(part.generated for part in shape.key_parts)
-        self._batch = (
-            f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
-        )
-        self._guards = (
-            "throughline.own_row_guard AS row"
-            if shape.own_guards_only
-            else "throughline.row_guard AS row"
-        )
-        self._is_guard = (
-            f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
-        )
+        self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
+        self._guards = "throughline.own_row_guard AS row" if shape.own_guards_only else "throughline.row_guard AS row"
+        self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
         self._admitted = f"(SELECT row.admitted[2] FROM {self._guards} WHERE {self._is_guard}) IS NOT NULL"
         fields = ", ".join(
             f"target.{identifier(column.name)}{readable_cast(column)} AS {identifier(column.field)}"
@@ -143,17 +131,13 @@ class TableStatements:
             WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key.equals("source.key")} OFFSET 0)
             ON CONFLICT ({", ".join(self._key_names)}) DO NOTHING RETURNING {self._key.sent} AS key"""
         not_taken = f" AND (SELECT row.admitted[1] FROM {self._guards} WHERE {self._is_guard}) = ANY (%(ids)s::bigint[])"
-        return self._remember_if_returned(
-            insert, self._note_missing("true") + not_taken
-        )
+        return self._remember_if_returned(insert, self._note_missing("true") + not_taken)
 
     def replace(self, columns: Sequence[str]) -> list[str]:
         matching = f"""{self._source}
             WHERE {self._key.joins_source} AND {self._document} = %(expected)s"""
         if not columns:
-            return self._remember_if_returned(
-                f"SELECT source.key FROM {self._table}, {matching}"
-            )
+            return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
         update = f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key.sent} AS key"
         if self._key_is_generated:
             update += f", CASE WHEN ({self._key.equals('source.key')}) IS NOT TRUE THEN {_NOTE_OTHER_KEY} END"
@@ -161,34 +145,19 @@ class TableStatements:
 
     def outcome(self) -> str:
         return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
-                (SELECT {self._document} FROM {self._table} WHERE {self._key.equals("batch.key")}), row.attempts, {NOW}
+                (SELECT {self._document} FROM {self._table} WHERE {self._key.equals('batch.key')}), row.attempts, {NOW}
             FROM unnest({self._keys}, %(ids)s::bigint[]) WITH ORDINALITY AS batch (key, id, number)
             LEFT JOIN LATERAL (SELECT * FROM {self._guards} WHERE {self._is_guard} OFFSET 0) AS row ON true
             ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
-        names = ", ".join(
-            [*self._without_generated(self._key_names), *map(identifier, columns)]
-        )
-        key = (
-            "source.key"
-            if self._shape.inserts_keys
-            else "throughline.refuse_new_key(source.key)"
-        )
-        values = ", ".join(
-            [
-                *self._without_generated(self._key.columns_of(key)),
-                *map(self._sparing_sequence, columns),
-            ]
-        )
+        names = ", ".join([*self._without_generated(self._key_names), *map(identifier, columns)])
+        key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
+        values = ", ".join([*self._without_generated(self._key.columns_of(key)), *map(self._sparing_sequence, columns)])
         return f"({names}) OVERRIDING SYSTEM VALUE" if names else "", values
 
     def _without_generated(self, of_key_parts: list[str]) -> list[str]:
-        return [
-            each
-            for each, part in zip(of_key_parts, self._shape.key_parts, strict=True)
-            if not part.generated
-        ]
+        return [each for each, part in zip(of_key_parts, self._shape.key_parts, strict=True) if not part.generated]
 
     def _note_missing(self, condition: str) -> str:
         has_row = self._has_row(
@@ -223,11 +192,7 @@ class TableStatements:
 
     def _remember_if_returned(self, write: str, *notes: str) -> list[str]:
         returned = "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)"
-        return [
-            f"WITH throughline_written AS ({write}) {self._remember(returned)}",
-            *self._refuse_other_key(*notes),
-            _DEFERRED_TRIGGERS,
-        ]
+        return [f"WITH throughline_written AS ({write}) {self._remember(returned)}", *self._refuse_other_key(*notes), _DEFERRED_TRIGGERS]
 
     def _remember(self, taken: str) -> str:
         return f"""UPDATE {self._guards} SET admitted = CASE WHEN NOT batch.taken THEN row.admitted[1:1] END,
