@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from itertools import islice
 
 from throughline.failures import Patience
-from throughline.loop_lag import ENOUGH_ROWS, LOOP_LAG
 from throughline.idle_column import FoundColumn
+from throughline.loop_lag import ENOUGH_ROWS, LOOP_LAG
 from throughline.rows import Key
 
 
