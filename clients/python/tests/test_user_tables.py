@@ -551,14 +551,14 @@ def test_a_plain_client_reads_and_writes_compact_records(shop):
         client.shutdown()
 
 
-def test_listeners_hear_the_rows_that_direct_writes_leave(resilient, key):
-    records = resilient.map("customers")
-    with events_of(resilient.hazelcast.get_map("customers").blocking(), key) as events:
-        records.remove(key)
-        records.put_all_direct({key: value(name="a")})
+def test_listeners_hear_the_rows_that_direct_writes_leave(resilient):
+    countries, key = resilient.map("countries"), "ZZZ"
+    with events_of(resilient.hazelcast.get_map("countries").blocking(), key) as events:
+        countries.remove(key)
+        countries.put_all_direct({key: value(amount=1)})
         kind, _, row, _ = events.next()
-        assert (kind, row.loads()["shout"]) == ("added", "A")
-        records.put_all_direct({key: value(name="b")})
+        assert (kind, row.loads()) == ("added", {"code": key, "amount": 1})
+        countries.put_all_direct({key: value(amount=2)})
         assert events.next()[0] == "updated"
-        records.remove(key)
+        countries.remove(key)
         assert events.next() == ("removed", key, None, None)
