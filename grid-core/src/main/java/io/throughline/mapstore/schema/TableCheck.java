@@ -121,11 +121,20 @@ final class TableCheck {
                 .findFirst()
                 .map(setting -> found.containsKey(setting.column())
                         ? name() + " has the column " + setting.column() + ", but its map lacks " + setting.text()
-                                + " in " + config.file() + ". Set that, or switch the table back as " + setting.page()
+                                + " in " + config.file()
+                                + (keepsEntries(config)
+                                        ? ", which its keep-for excludes. Remove keep-for"
+                                        : ". Set that")
+                                + ", or switch the table back as " + setting.page()
                                 + " describes"
                         : name() + " has no column " + setting.column() + ", but its map has " + setting.text() + " in "
                                 + config.file() + ". Run grid-member migrate with that file, which adds the column ("
                                 + setting.page() + ")");
+    }
+
+    private boolean keepsEntries(GridConfig config) {
+        return config.tables().stream()
+                .anyMatch(map -> map.keepsEntries() && map.schema().equals(schema));
     }
 
     private Optional<String> difference(String column, Map<String, String> found, GridConfig config) {

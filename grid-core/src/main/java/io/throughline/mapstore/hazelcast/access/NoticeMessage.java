@@ -42,13 +42,16 @@ public record NoticeMessage(String map, int partition, byte[] body) {
     /** The writes of the partition wait while the owner reads these rows. */
     public static final int MOST_CHANGES = 256;
 
+    /** A kind travels as its place in this list. */
+    private static final List<RowChange.Kind> KINDS = List.of(RowChange.Kind.values());
+
     public static NoticeMessage of(String map, int partition, List<RowChange> changes, Function<Object, Data> keys) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(body)) {
             for (RowChange change : changes) {
                 write(out, keys.apply(change.key()).toByteArray());
                 out.writeLong(change.id());
-                out.writeByte(List.of(RowChange.Kind.values()).indexOf(change.kind()));
+                out.writeByte(KINDS.indexOf(change.kind()));
                 write(out, change.value());
                 write(out, change.oldValue());
             }
@@ -91,8 +94,7 @@ public record NoticeMessage(String map, int partition, byte[] body) {
             if (changes.size() == MOST_CHANGES) {
                 throw new IllegalArgumentException("a notice has more than " + MOST_CHANGES + " changes");
             }
-            changes.add(new RowChange(
-                    new HeapData(read(in)), in.getLong(), RowChange.Kind.values()[in.get()], read(in), read(in)));
+            changes.add(new RowChange(new HeapData(read(in)), in.getLong(), KINDS.get(in.get()), read(in), read(in)));
         }
         return changes;
     }

@@ -118,6 +118,7 @@ final class ReplaceAllTask extends AbstractMessageTask<MapReplaceAllCodec.Reques
                 "this client has sent the same replaceAll on map '" + parameters.name
                         + "' through another connection in the last " + REMEMBERED.toMinutes()
                         + " minutes, as it does when it loses a connection during the call. Some entries may be replaced, and none twice."
+                        + " Do not repeat the call at once, because that would replace those entries again."
                         + " Read the entries. To apply the function again, wait that long or use executeOnEntries.",
                 null));
     }

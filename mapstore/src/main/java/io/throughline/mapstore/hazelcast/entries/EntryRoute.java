@@ -9,6 +9,7 @@ import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.GetAllOperation;
 import com.hazelcast.map.impl.operation.GetEntryViewOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.PutAllOperation;
 import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
 import com.hazelcast.map.impl.operation.PutTransientOperation;
 import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
@@ -32,6 +33,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -43,8 +45,28 @@ final class EntryRoute {
     private EntryRoute() {}
 
     static @Nullable Route around(@Nullable Route usual, State state) {
+        List<Data> doubted = misleadsQueryCaches(state);
+        if (!doubted.isEmpty()) {
+            records(state).rowsChanged(doubted); // The repair waits behind this operation.
+        }
         Route own = of(state);
         return own == null ? usual : step -> own.inPlaceOf(usual == null ? step : usual.inPlaceOf(step));
+    }
+
+    /**
+     * A query cache with a predicate needs the old value to drop an entry, and the events of a delete and a setAll have none. The value of a
+     * putTransient leaves memory without an event.
+     */
+    private static List<Data> misleadsQueryCaches(State state) {
+        MapOperation operation = state.getOperation();
+        if (operation instanceof PlainOperations.Delete || operation instanceof PutTransientOperation) {
+            return List.of(state.getKey());
+        }
+        return operation instanceof PutAllOperation && !state.isTriggerMapLoader()
+                ? state.getMapEntries().entries().stream()
+                        .map(Map.Entry::getKey)
+                        .toList()
+                : List.of();
     }
 
     private static @Nullable Route of(State state) {

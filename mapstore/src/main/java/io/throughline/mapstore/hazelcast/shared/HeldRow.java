@@ -14,6 +14,7 @@ public final class HeldRow {
 
     private volatile long seen;
     private volatile boolean overrides;
+    private volatile boolean ofAnyThread;
 
     /** @param seen a {@link Fingerprint}, which is {@code ANY} if the holder has read nothing */
     public HeldRow(long seen) {
@@ -24,9 +25,13 @@ public final class HeldRow {
         return seen;
     }
 
-    /** Only the first read counts, because a later write may still be made from its value. */
-    public boolean awaitsRead() {
-        return seen == Fingerprint.ANY || seen == OUTDATED;
+    /**
+     * Only the first read counts, because a later write may still be made from its value.
+     *
+     * @param ofAnyThread whether the read may be that of another thread in the holder's program, which cannot read again in its place
+     */
+    public boolean awaitsRead(boolean ofAnyThread) {
+        return seen == Fingerprint.ANY || (seen == OUTDATED && !ofAnyThread);
     }
 
     public void read(long fingerprint) {
@@ -38,6 +43,11 @@ public final class HeldRow {
         overrides = always;
     }
 
+    /** Sets whether the running operation may be that of another thread in the holder's program, whose writes the holder has not seen. */
+    public void mayBeOfAnyThread(boolean may) {
+        ofAnyThread = may;
+    }
+
     /** Returns the fingerprint that the row must have for a write, which is {@link #OUTDATED} if the write must be refused. */
     public long conditionOf(long own) {
         return own == Fingerprint.ANY || (overrides && seen != Fingerprint.ANY) ? seen : own;
@@ -46,7 +56,7 @@ public final class HeldRow {
     /** A write with a condition of its own may have met a row that the holder has not seen. */
     public void written(long expected, long fingerprint) {
         if (seen != Fingerprint.ANY) {
-            seen = expected == seen ? fingerprint : OUTDATED;
+            seen = expected == seen && !ofAnyThread ? fingerprint : OUTDATED;
         }
     }
 

@@ -378,6 +378,20 @@ class EntryTtlTest {
     }
 
     @Test
+    void a_query_cache_with_a_predicate_follows_the_writes_whose_events_lack_the_old_value() {
+        IMap<String, String> map = client.getMap("carts-queried");
+        QueryCache<String, String> open = map.getQueryCache("open", Predicates.like("this", "open%"), true);
+        List.of("deleted", "closed", "hidden").forEach(key -> map.set(key, "open"));
+        soon().until(() -> open.size() == 3);
+
+        map.putTransient("hidden", "open for a moment", 1, HOURS);
+        map.delete("deleted");
+        map.setAll(Map.of("closed", "closed"));
+
+        soon().untilAsserted(() -> assertThat(open.entrySet()).containsExactly(Map.entry("hidden", "open")));
+    }
+
+    @Test
     void a_put_over_an_expired_row_publishes_its_end_first() {
         IMap<String, String> map = client.getMap("carts-overwritten");
         Events events = Events.of(map);

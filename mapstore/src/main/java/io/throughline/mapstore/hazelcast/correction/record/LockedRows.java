@@ -167,6 +167,10 @@ public final class LockedRows {
                 .toList();
     }
 
+    private static boolean namesNoThread(State call) {
+        return call.getKey() == null && !(call.getOperation() instanceof FirstRead);
+    }
+
     private static Collection<Data> keysOf(State call) {
         if (call.getKey() != null) {
             return List.of(call.getKey());
@@ -188,7 +192,7 @@ public final class LockedRows {
         List<Holding> held = Objects.requireNonNull(calls.get(state.getOperation()));
         Step<?> first = RoutedStep.step(same -> tellStore(held, state), usual);
         List<Holding> unread = held.stream()
-                .filter(holding -> reads(state) && holding.row.awaitsRead())
+                .filter(holding -> reads(state) && holding.row.awaitsRead(namesNoThread(state)))
                 .toList();
         return unread.isEmpty() ? first : reading(unread, state, first);
     }
@@ -228,6 +232,7 @@ public final class LockedRows {
         StoreArguments arguments = StoreArguments.of(operation.getMapContainer());
         for (Holding holding : held) {
             holding.stored = arguments.key(holding.lock.getKey());
+            holding.row.mayBeOfAnyThread(namesNoThread(state));
             holding.row.overridesConditions(operation instanceof ReplaceOperation);
             arguments.store().heldRows().put(holding.stored, holding.row);
         }

@@ -101,7 +101,7 @@ class OperationQueuesTest {
         map.set(key, "");
         Future<String> first = appendAtGate(map, "a");
         Future<?> destroy = arrive(name, "MapPartitionDestroyOperation", map::destroy);
-        Future<?> evictAll = arrive(name, "EvictAllOperation", map::evictAll);
+        Future<?> evictAll = arrive(name, "Copies", map::evictAll);
         Future<String> behindDestroy = append(map, "b");
         open("a");
         resultOf(gate("b").reached());

@@ -583,6 +583,25 @@ class RowDecidesTest {
         }
     }
 
+    @Test
+    void a_locks_holder_overwrites_no_put_all_of_another_thread_of_its_client() {
+        Kind kind = Kind.KV;
+        IMap<String, Object> map = withZeros(kind);
+        map.lock(key);
+        map.get(key);
+
+        CompletableFuture.runAsync(() -> {
+                    map.putAll(Map.of(key, kind.value(key, 7)));
+                    map.getAll(Set.of(key));
+                })
+                .join();
+
+        assertChanged(() -> map.set(key, kind.value(key, 1)));
+        map.set(key, kind.plusOne(key, map.get(key)));
+        map.unlock(key);
+        assertThat(row(kind, key)).containsExactly("8");
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("gate")
