@@ -162,9 +162,10 @@ class ExpiringRowsTest {
 
     @Test
     void only_the_tables_that_need_it_have_the_column() {
-        assertThat(database.query(
-                        "shard-1",
-                        "SELECT table_schema FROM information_schema.columns WHERE column_name = 'expires_at'"))
+        assertThat(
+                        database.query(
+                                "shard-1",
+                                "SELECT table_schema FROM information_schema.columns WHERE table_name = 'entries' AND column_name = 'expires_at'"))
                 .containsExactlyInAnyOrder("codes", "carts_any");
     }
 

@@ -19,6 +19,7 @@ import io.throughline.mapstore.config.ReadConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WriteConfig;
 import io.throughline.mapstore.routing.Placement;
@@ -253,7 +254,7 @@ class GridAgreementTest {
                 new AttemptsConfig(second, second),
                 new FallbackConfig(second, second, second, 1, 1),
                 List.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1)),
-                null,
+                UndeclaredMaps.REFUSE,
                 ConsoleConfig.DEFAULT,
                 Durability.STANDBYS,
                 Set.of(),

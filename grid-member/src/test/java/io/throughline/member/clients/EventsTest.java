@@ -121,7 +121,7 @@ class EventsTest {
         next.get().putAll(Map.of(key, "four"));
         recorder.assertNext(EntryEventType.ADDED, "four", null);
         next.get().setAll(Map.of(key, "five"));
-        recorder.assertNext(EntryEventType.UPDATED, "five", "four");
+        recorder.assertNext(EntryEventType.ADDED, "five", null); // as in a map without a store
         next.get().put(key, "six");
         recorder.assertNext(EntryEventType.UPDATED, "six", "five");
         assertThat(next.get().get(key)).isEqualTo("six");

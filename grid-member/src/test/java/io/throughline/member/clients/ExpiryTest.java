@@ -86,6 +86,8 @@ class ExpiryTest {
         codes.set(key, "short", 1, TimeUnit.SECONDS);
 
         await().until(() -> codes.get(key) == null);
+        // Its purge must not be among the stores that the next test counts.
+        await().untilAsserted(() -> rows.assertNoRow("codes", key));
 
         assertThatThrownBy(() -> kv.set(key, "short", 1, TimeUnit.SECONDS)).hasMessageContaining("EXPIRY_UNSUPPORTED");
     }

@@ -206,6 +206,11 @@ public final class GridMapStore
     }
 
     @Override
+    public boolean acceptsKey(Object key) {
+        return loadOf(key, map().partitionOf(key).getPartitionId()) != null;
+    }
+
+    @Override
     public void checkLifetime(Object key, Expiry expiry) {
         try {
             map().checkLifetime(map().address(Verb.PUT, key), expiry);

@@ -10,6 +10,8 @@ import com.hazelcast.map.impl.querycache.event.QueryCacheEventDataBuilder;
 import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
 import com.hazelcast.map.impl.querycache.publisher.PublisherRegistry;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
 import io.throughline.mapstore.hazelcast.correction.record.LargeIntegers;
 import io.throughline.mapstore.hazelcast.correction.record.LocalOperation;
 import io.throughline.mapstore.hazelcast.shared.EndingValue;
@@ -57,7 +59,13 @@ final class RepublishOperation extends LocalOperation {
 
     private void read() {
         StoreArguments arguments = StoreArguments.of(mapContainer);
-        arguments.store().read(doubted.stream().map(arguments::key).toList()).forEach((key, row) -> {
+        // A call that was refused for its key may have left that key in doubt.
+        List<Object> keys = doubted.stream()
+                .filter(key -> InputCheck.accepts(key, (GridRecordStore) recordStore))
+                .map(arguments::key)
+                .filter(arguments.store()::acceptsKey)
+                .toList();
+        arguments.store().read(keys).forEach((key, row) -> {
             Object loaded = row.loaded();
             if (loaded != null) {
                 values.put(data(key), data(EndingValue.of(loaded).value()));

@@ -6,6 +6,7 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.internal.CodedMessage;
 import java.util.List;
 import java.util.Set;
@@ -54,9 +55,14 @@ public record LoadForEvent(IMapOpStep ifFound, IMapOpStep ifAbsent) implements I
         return true;
     }
 
+    /** A key that no row can have is left to the store, whose refusal names the right call. */
     @Override
     public void runStep(State state) {
-        state.setOldValue(unlessUnreadable(state, () -> records(state).loadValueOfKey(state.getKey(), state.getNow())));
+        StoreArguments arguments = StoreArguments.of(records(state).getMapContainer());
+        if (arguments.store().acceptsKey(arguments.key(state.getKey()))) {
+            state.setOldValue(
+                    unlessUnreadable(state, () -> records(state).loadValueOfKey(state.getKey(), state.getNow())));
+        }
     }
 
     /** It returns to the partition thread first. Otherwise the thread that has loaded would wait for the store too. */

@@ -80,6 +80,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, TimedWrite write);
 
+        /** Tells whether a row can have this key. */
+        boolean acceptsKey(Object key);
+
         /** Throws if the write has a lifetime, and the map's rows cannot expire. */
         void checkLifetime(Object key, Expiry expiry);
 

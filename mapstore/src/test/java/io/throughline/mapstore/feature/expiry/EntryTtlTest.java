@@ -385,6 +385,7 @@ class EntryTtlTest {
         soon().until(() -> open.size() == 3);
 
         map.putTransient("hidden", "open for a moment", 1, HOURS);
+        assertThatThrownBy(() -> map.delete("")).hasMessageContaining("[REFUSED KEY_INVALID] remove of key");
         map.delete("deleted");
         map.setAll(Map.of("closed", "closed"));
 
