@@ -265,7 +265,8 @@ class MemberReadsTest {
     void a_loaded_entry_ends_with_its_row(String map) {
         String key = Partitions.newKey(client);
         resilient.map(map).put(key, "v", Duration.ofHours(1));
-        long end = CachedCopies.view(client.getMap(map), key).getExpirationTime();
+        long end = Objects.requireNonNull(CachedCopies.view(client.getMap(map), key))
+                .getExpirationTime();
         dropCopies(map);
 
         await().untilAsserted(() -> {

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -151,7 +152,7 @@ class ConsoleTest {
                         "uuids",
                         UUID.fromString("0f8fad5b-d9cb-469f-a165-708677289500"))
                 .get(map);
-        CachedCopies.setLasting(grid.client().getMap(map), key, "typed");
+        CachedCopies.setLasting(grid.client().getMap(map), Objects.requireNonNull(key), "typed");
         String page = "/console/where.json?map=" + map + "&key=";
 
         await().untilAsserted(() -> {

@@ -265,7 +265,7 @@ class ConfiguredMapsTest {
         IMap<String, String> map = client.getMap(name);
         map.set("k", "open");
 
-        assertThat(map.setTtl("k", 1, TimeUnit.HOURS)).isTrue();
+        assertThat(map.setTtl("k", 0, TimeUnit.HOURS)).isTrue();
 
         assertThat(journalOf(client, name, "k"))
                 .extracting(EventJournalMapEvent::getType)

@@ -18,6 +18,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
@@ -65,9 +66,9 @@ class RemovedMemberTest {
                     writes.add(write);
                     reads.add(write.thenCompose(done -> old.getAsync(key)).exceptionally(refusal -> "refused"));
                 };
-                handedOn.get(false).forEach(writeAndRead);
+                Objects.requireNonNull(handedOn.get(false)).forEach(writeAndRead);
                 leaving.getCluster().demoteLocalDataMember();
-                handedOn.get(true).forEach(writeAndRead);
+                Objects.requireNonNull(handedOn.get(true)).forEach(writeAndRead);
                 resultOf(CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
             } finally {
                 newsOfRemoval.unlock();

@@ -80,7 +80,11 @@ class RoundTripTest {
             for (int round = 0; round < 100; round++) {
                 check(
                         ExportJob.writer(
-                                format, KeyType.text(), values, TimeColumns.values()[round / 4 % 2], warning -> {}),
+                                format,
+                                KeyType.text(),
+                                values,
+                                List.of(TimeColumns.values()).get(round / 4 % 2),
+                                warning -> {}),
                         format,
                         values,
                         entries(kind),

@@ -13,6 +13,7 @@ import io.throughline.mapstore.feature.refresh.RefreshAhead.Seen;
 import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
 import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +75,7 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
         if (row != null) {
             store.onLoadRecord(
                     dataKey,
-                    store.getOldValueWithTtlTupleOrNull(row, seen.at()),
+                    Objects.requireNonNull(store.getOldValueWithTtlTupleOrNull(row, seen.at())),
                     false,
                     getNodeEngine().getThisAddress(),
                     seen.at());

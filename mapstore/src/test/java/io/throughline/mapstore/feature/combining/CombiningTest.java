@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -380,7 +381,8 @@ class CombiningTest {
         });
         answers();
 
-        assertThat(CachedCopies.view(kv, key).getExpirationTime()).isLessThanOrEqualTo(held.get() + 5_000);
+        assertThat(Objects.requireNonNull(CachedCopies.view(kv, key)).getExpirationTime())
+                .isLessThanOrEqualTo(held.get() + 5_000);
     }
 
     @Test

@@ -144,7 +144,7 @@ class InterruptedCallsTest {
                     map.replaceAll(new AddX());
                     return true;
                 });
-                await().until(() -> grid.kv().get("key").equals("vxxx"));
+                await().until(() -> "vxxx".equals(grid.kv().get("key")));
                 resultOf(cut).run();
 
                 assertThatThrownBy(call::get).hasMessageContainingAll("[UNKNOWN CALL_INCOMPLETE]", "replaceAll");

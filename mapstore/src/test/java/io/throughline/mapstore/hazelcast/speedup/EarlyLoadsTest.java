@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,7 +84,8 @@ class EarlyLoadsTest {
                 }
                 return threadsAskedFor() - before < 5;
             });
-            assertThat(CachedCopies.view(kv, "a").getTtl()).isEqualTo(LongTtl.TTL.toMillis());
+            assertThat(Objects.requireNonNull(CachedCopies.view(kv, "a")).getTtl())
+                    .isEqualTo(LongTtl.TTL.toMillis());
         }
     }
 

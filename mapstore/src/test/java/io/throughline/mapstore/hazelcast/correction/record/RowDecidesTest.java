@@ -597,7 +597,7 @@ class RowDecidesTest {
                 .join();
 
         assertChanged(() -> map.set(key, kind.value(key, 1)));
-        map.set(key, kind.plusOne(key, map.get(key)));
+        map.set(key, kind.plusOne(key, Objects.requireNonNull(map.get(key))));
         map.unlock(key);
         assertThat(row(kind, key)).containsExactly("8");
     }
@@ -611,7 +611,9 @@ class RowDecidesTest {
             IMap<String, Object> map = holder.getMap(kind.map());
             shop.execute(add(kind, 1));
             map.lock(key);
-            assertThat(number(map.get(key))).as("although memory has 0").isEqualTo(1);
+            assertThat(number(Objects.requireNonNull(map.get(key))))
+                    .as("although memory has 0")
+                    .isEqualTo(1);
             map.set(key, kind.value(key, 2));
             map.putAll(Map.of(key, kind.value(key, 3)));
             map.executeOnKey(key, new AddOne(kind));
@@ -621,7 +623,7 @@ class RowDecidesTest {
             shop.execute(add(kind, 100));
             assertChanged(() -> map.set(key, kind.value(key, 6)));
             assertChanged(() -> map.set(key, kind.value(key, 6)));
-            map.set(key, kind.plusOne(key, map.get(key)));
+            map.set(key, kind.plusOne(key, Objects.requireNonNull(map.get(key))));
             map.unlock(key);
 
             assertThat(row(kind, key)).containsExactly("106");
@@ -636,7 +638,7 @@ class RowDecidesTest {
         List<Runnable> reads = List.of(
                 () -> map.get(key),
                 () -> map.getAll(Set.of(key, near)),
-                () -> map.containsKey(key),
+                () -> assertThat(map.containsKey(key)).isTrue(),
                 () -> map.getEntryView(key),
                 () -> map.putIfAbsent(key, "7"),
                 () -> map.executeOnKey(key, Map.Entry::getValue));
