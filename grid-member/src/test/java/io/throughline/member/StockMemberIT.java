@@ -228,6 +228,12 @@ class StockMemberIT {
                                 .replace(
                                         "kv: &written-through\n",
                                         "kv: &written-through\n      split-brain-protection-ref: throughline-majority\n")
+                                .replaceFirst("(?m)^    documents: .*$", """
+                                        $0
+                                            codes: *written-through
+                                            longs: *written-through
+                                            integers: *written-through
+                                            uuids: *written-through""")
                                 .replace("hazelcast.shutdownhook.enabled: false", """
                                         hazelcast.shutdownhook.enabled: true
                                             hazelcast.shutdownhook.policy: GRACEFUL""")

@@ -175,7 +175,7 @@ class StalledBackupTest {
         }
         Map<String, String> rows = new HashMap<>();
         for (int index = 0; index < 40; index += 2) {
-            CachedCopies.setLasting(kv, keys.get(index), "new");
+            kv.set(keys.get(index), "new");
             kv.delete(keys.get(index + 1));
             rows.put(keys.get(index), "new");
             rows.put(keys.get(index + 1), "deleted");
