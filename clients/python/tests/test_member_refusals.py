@@ -45,7 +45,7 @@ class Member:
         answer.set_exception(self._error)
         return answer
 
-    def of_all(self, keys: "set[str]", awaited: "set[str]") -> "dict[str, Future[None]]":
+    def of_all(self, keys: "set[str]", awaited: "set[str]", changes: Any) -> "dict[str, Future[None]]":
         return {key: Future() for key in keys}
 
 
