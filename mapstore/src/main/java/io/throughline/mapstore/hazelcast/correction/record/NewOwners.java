@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * <p>After an expulsion, the promoted members first answer the calls that have piled up. A migration would turn those calls away once more,
  * and each would pause for half a second ({@code hazelcast.invocation.retry.pause.millis}).
  *
- * <p>A partition stays with a removed member's successor while that waits out the lease, because the next owner would write at once.
+ * <p>A partition does not migrate while a removed member's successor waits out the lease. The next owner would write at once, and even the copy
+ * for a backup would overtake the writes that wait, and leave their outcome unknown.
  *
  * <p>Clients get time to add their listeners to a new member before that member owns a partition.
  * A client that connects to all members adds each listener to each member by itself, and an owner publishes events only to the
@@ -43,6 +44,7 @@ final class NewOwners {
 
     private final NodeEngineImpl engine;
     private final Map<UUID, Long> firstOffered = new HashMap<>();
+    private volatile long lastLease = System.nanoTime();
 
     NewOwners(NodeEngineImpl engine) {
         this.engine = engine;
@@ -61,11 +63,11 @@ final class NewOwners {
             throw new IllegalStateException(
                     "This migration is put off until the backups of a lost member have been promoted.");
         }
-        if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP)) {
+        if (PartitionGains.isLeased(engine, migration.getPartitionId())) {
+            lastLease = nowNanos;
             return true;
         }
-        if (migration.getDestinationNewReplicaIndex() == 0
-                && PartitionGains.isLeased(engine, migration.getPartitionId())) {
+        if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP)) {
             return true;
         }
         PartitionReplica destination = migration.getDestination();
@@ -73,6 +75,11 @@ final class NewOwners {
                 && ownsNothing(destination)
                 && clientsListen()
                 && nowNanos - firstOffer(destination.uuid(), nowNanos) < WAIT_NANOS;
+    }
+
+    /** Returns when a migration last had to wait for a lease, or else when this member started. */
+    long lastLease() {
+        return lastLease;
     }
 
     private boolean ownsNothing(PartitionReplica member) {

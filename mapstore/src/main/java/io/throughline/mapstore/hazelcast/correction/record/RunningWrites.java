@@ -27,6 +27,13 @@ final class RunningWrites {
         lastTurn = now;
     }
 
+    /** The time in which writes have waited for a removed member's lease does not count against the patience. */
+    void waitedUntil(long time) {
+        if (time - lastTurn > 0) {
+            lastTurn = time;
+        }
+    }
+
     void ended() {
         writes--;
     }

@@ -87,6 +87,9 @@ public final class WaitingPartition extends InternalPartitionImpl {
                 && newOwners.mustWait(request.getMigrationInfo(), System.nanoTime())) {
             return false;
         }
+        if (ofOwner) {
+            writes.waitedUntil(newOwners.lastLease());
+        }
         repairsBackup = ofOwner && !(runner.currentTask() instanceof Operation);
         return (!ofOwner || repairsBackup || writes.mayMigrate(System.nanoTime())) && super.setMigrating();
     }
