@@ -586,6 +586,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_locks_holder_overwrites_no_put_all_of_another_thread_of_its_client() {
         Kind kind = Kind.KV;
         IMap<String, Object> map = withZeros(kind);
@@ -663,6 +664,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("gate")
     void a_holders_write_that_depends_on_no_earlier_read_is_stored() {
         Kind kind = Kind.KV;
         IMap<String, Object> map = withZeros(kind);
