@@ -16,7 +16,6 @@ import io.throughline.client.direct.Sending;
 import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.FeedStatus;
 import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;

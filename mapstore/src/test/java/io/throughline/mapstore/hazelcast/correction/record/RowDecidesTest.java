@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.throughline.mapstore.fixture.CachedCopies;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
@@ -24,6 +23,7 @@ import com.hazelcast.transaction.impl.xa.SerializableXID;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.mapstore.XaResources;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -59,9 +59,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +73,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Calls that depend on a value meet a program that writes by SQL. Each value is a counter. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class RowDecidesTest {
 
@@ -730,7 +734,9 @@ class RowDecidesTest {
         assertThat(row(kind, key)).containsExactly("3");
     }
 
+    /** It comes last, because for two write timeouts after a partition has moved, its refusals are reported as unknown. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void what_a_holder_has_read_moves_with_its_partition_and_must_be_read_again_after_the_owner_is_lost() {
         IMap<String, Object> map = grid.member(0).getMap("kv");
         HazelcastInstance leaving = grid.join();
