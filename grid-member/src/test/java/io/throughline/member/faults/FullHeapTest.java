@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.LargeRows;
 import io.throughline.member.SharedGrid;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -153,7 +154,8 @@ class FullHeapTest {
             assertThatThrownBy(() -> keys.forEach(key -> {
                         kv.lock(key);
                         locked.add(key);
-                        kv.putTransient(key, kv.get(key), 1, TimeUnit.HOURS); // A loaded entry would expire.
+                        kv.get(key);
+                        CachedCopies.endIn(kv, key, Duration.ofHours(1));
                     }))
                     .hasMessageContaining(" OVERLOADED]")
                     .hasMessageContaining("locked");
