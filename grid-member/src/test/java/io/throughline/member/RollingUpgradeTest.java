@@ -96,7 +96,10 @@ class RollingUpgradeTest {
             assertDoctorNamesTheSteps(client);
             resilient.connect(release);
             assertTheCounterAndTheFenceReach(1, client);
+            MapsGainingExpiry expiry = new MapsGainingExpiry(client);
+            expiry.begin(settings());
             upgradeOneMemberAndMovePartitions(client, tables);
+            expiry.assertRefusesATimeToLive(client, folder.memberAddresses().get(0));
             assertTheCounterAndTheFenceReach(2, client);
             resilient.connectTodays();
             resilient.takeTurns();
@@ -104,6 +107,7 @@ class RollingUpgradeTest {
             resilient.fallBackFrom(members.get(1));
 
             upgradeTheOtherMembers(client, tables);
+            expiry.assertOnlyEntriesWithATimeToLiveEnd();
             assertTheCounterAndTheFenceReach(3, client);
             resilient.takeTurns();
 

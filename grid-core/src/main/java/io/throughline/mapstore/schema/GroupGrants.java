@@ -30,7 +30,7 @@ public final class GroupGrants {
 
     /**
      * A function of the change feed runs as its owner, so a user must not put it on a table of its own. The owner of a partitioned table
-     * needs it for each new partition.
+     * needs it for each new partition. The two functions that stay public run in every write to a map's table.
      */
     private static final String GRANTS = """
             WITH given (users, schemas) AS (VALUES (?, string_to_array(?, ','))),
@@ -47,7 +47,7 @@ public final class GroupGrants {
               AND has_function_privilege(to_regrole(users), oid, 'EXECUTE') IS NOT TRUE
             UNION ALL
             SELECT format('REVOKE EXECUTE ON FUNCTION throughline.%I FROM PUBLIC', proname) FROM functions
-            WHERE prosecdef AND proname <> 'hold_partition' AND has_function_privilege('public', oid, 'EXECUTE')
+            WHERE prosecdef AND proname NOT IN ('hold_partition', 'require_departure') AND has_function_privilege('public', oid, 'EXECUTE')
             UNION ALL
             SELECT DISTINCT format('GRANT EXECUTE ON FUNCTION throughline.%I TO %s', proname, relowner::regrole)
             FROM functions JOIN pg_trigger ON tgfoid = functions.oid JOIN pg_class ON pg_class.oid = tgrelid
