@@ -119,6 +119,23 @@ class ListenersTest {
     }
 
     @Test
+    void a_listener_whose_predicate_looks_at_the_value_hears_a_removal_unless_the_key_rules_it_out() {
+        String other = grid.freshKey();
+        stock.removeEntryListener(listener);
+        listener = stock.addEntryListener(
+                noting(heard),
+                Predicates.and(Predicates.equal("__key", key), Predicates.in("this", "a", "last")),
+                true);
+
+        kv.put(other, "a");
+        kv.remove(other);
+        kv.put(key, "a");
+        kv.remove(key);
+
+        assertHeard("ADDED null a", "REMOVED null null");
+    }
+
+    @Test
     void every_value_of_competing_workers_is_heard() {
         kv.put(key, "0");
         Runnable worker = () -> {

@@ -8,6 +8,7 @@ import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.event.EntryEventData;
 import com.hazelcast.map.impl.event.MapEventPublisherImpl;
+import com.hazelcast.spi.impl.eventservice.EventRegistration;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
@@ -49,7 +50,7 @@ final class Announcement {
             @Nullable Data oldValue) {}
 
     /** A query cache could not tell a late event from a current one. The eviction before the notice has it corrected. */
-    private static final class ListenersOnly extends MapEventPublisherImpl {
+    private static class ListenersOnly extends MapEventPublisherImpl {
 
         ListenersOnly(MapServiceContext context) {
             super(context);
@@ -57,6 +58,21 @@ final class Announcement {
 
         @Override
         protected void postPublishEvent(Collection<EntryEventData> withValues, Collection<EntryEventData> without) {}
+    }
+
+    private static final class RemovalPublisher extends ListenersOnly {
+
+        private final RemovalAudience audience;
+
+        RemovalPublisher(MapContainer map, Data key) {
+            super(map.getMapServiceContext());
+            this.audience = new RemovalAudience(map, key);
+        }
+
+        @Override
+        protected Collection<EventRegistration> getRegistrations(String mapName) {
+            return super.getRegistrations(mapName).stream().map(audience::admit).toList();
+        }
     }
 
     private final MapContainer map;
@@ -137,7 +153,8 @@ final class Announcement {
                 }
                 Data value = event.showsRow() ? row : event.value();
                 Data old = event.showsRow() || value == null ? null : event.oldValue();
-                publisher.publishEvent(caller, map.getName(), typeOf(event.kind(), value), key, old, value);
+                ListenersOnly chosen = value == null ? new RemovalPublisher(map, key) : publisher;
+                chosen.publishEvent(caller, map.getName(), typeOf(event.kind(), value), key, old, value);
                 showsRowLast = event.showsRow();
                 boolean matches = isRead && Objects.equals(value, row);
                 owed = matches ? null : (value == null ? Kind.ADDED : Kind.UPDATED);
