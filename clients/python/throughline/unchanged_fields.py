@@ -51,7 +51,9 @@ def _names(json: str) -> str:
 
 
 def _refuse_rounded(column: TableColumn) -> str:
-    if column.kind != "numeric" or column.array:
+    if column.kind in ("json", "jsonb") or (column.kind == "numeric" and column.array):
+        return _refuse_rounded_inside(column)
+    if column.kind != "numeric":
         return ""
     stored = f"target.{identifier(column.name)}"
     given = f"(source.document::json -> {literal(column.name)})::text"
@@ -60,3 +62,19 @@ def _refuse_rounded(column: TableColumn) -> str:
             = substring({given} FROM '^(-*[0-9]+[.](0|[0-9]*[1-9])|-*[0-9.]+[eE].{{1,4}})$')::numeric
         THEN concat({words}, {stored}, ' to a double. Leave its field out, or send the number as a string')::numeric END
         IS NOT NULL THEN {stored}"""
+
+
+def _refuse_rounded_inside(column: TableColumn) -> str:
+    stored = f"target.{identifier(column.name)}"
+    given = f"(source.document::json -> {literal(column.name)})::text"
+    words = literal(f"the value rounds a number in {column.name} from ")
+    return rf""" WHEN CASE WHEN {stored}::text ~ '[0-9.]{{17}}' THEN (
+        SELECT concat({words}, min(number) FILTER (WHERE lost > 0), ' to a double. Leave its field out, or send all digits')
+        FROM (SELECT number, sum(side) AS lost, bool_or(side < 0 AND part[3] ~ '[.](0|[0-9]*[1-9])$|[eE]') AS spelt_as_double
+            FROM (VALUES (1, to_json({stored})::text), (-1, {given})) AS sides (side, content),
+                regexp_matches(content, '("([^"\\]|\\.)*")|(-*[0-9][0-9.eE+-]*)', 'g') AS part,
+                CAST(substring(part[3] FROM '^(-*[0-9.]{{1,200}}([eE][+-]*[0-9]{{1,2}})*)$') AS numeric) AS number
+            GROUP BY number) AS numbers
+        GROUP BY number::float8
+        HAVING bool_or(lost > 0) AND bool_or(lost < 0 AND spelt_as_double AND number = number::float8::text::numeric)
+        LIMIT 1)::numeric END IS NOT NULL THEN {stored}"""

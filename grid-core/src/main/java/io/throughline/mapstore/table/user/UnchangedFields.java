@@ -73,7 +73,10 @@ final class UnchangedFields {
      * application may also mean that number, so the column can be neither kept nor changed. Only a failing cast lets plain SQL raise an error.
      */
     private static String refuseRounded(Column column) {
-        if (column.kind() != Kind.NUMERIC || column.array()) {
+        if (column.kind() == Kind.JSON || (column.kind() == Kind.NUMERIC && column.array())) {
+            return refuseRoundedInside(column);
+        }
+        if (column.kind() != Kind.NUMERIC) {
             return "";
         }
         return """
@@ -83,5 +86,27 @@ final class UnchangedFields {
                         TargetColumns.column(column),
                         SqlTerms.literal(column.name()),
                         SqlTerms.literal("the value rounds " + column.name() + " = "));
+    }
+
+    /**
+     * Does the same for an array or a document. The branch fails if the field has lost a number of the column, and has gained that number's
+     * double. It counts numbers wherever they stand, so it also notices a rounding beside a real change. It skips strings, and numbers that
+     * a double might not hold.
+     */
+    private static String refuseRoundedInside(Column column) {
+        return """
+                 WHEN CASE WHEN %1$s::text ~ '[0-9.]{17}' THEN (
+                    SELECT concat(%3$s, min(number) FILTER (WHERE lost > 0), ' to a double. Leave its field out, or send all digits')
+                    FROM (SELECT number, sum(side) AS lost, bool_or(side < 0 AND part[3] ~ '[.](0|[0-9]*[1-9])$|[eE]') AS spelt_as_double
+                        FROM (VALUES (1, to_json(%1$s)::text), (-1, (source.document::json -> %2$s)::text)) AS sides (side, content),
+                            regexp_matches(content, '("([^"\\\\]|\\\\.)*")|(-*[0-9][0-9.eE+-]*)', 'g') AS part,
+                            CAST(substring(part[3] FROM '^(-*[0-9.]{1,200}([eE][+-]*[0-9]{1,2})*)$') AS numeric) AS number
+                        GROUP BY number) AS numbers
+                    GROUP BY number::float8
+                    HAVING bool_or(lost > 0) AND bool_or(lost < 0 AND spelt_as_double AND number = number::float8::text::numeric)
+                LIMIT 1)::numeric END IS NOT NULL THEN %1$s""".formatted(
+                        TargetColumns.column(column),
+                        SqlTerms.literal(column.name()),
+                        SqlTerms.literal("the value rounds a number in " + column.name() + " from "));
     }
 }

@@ -123,6 +123,7 @@ class UserTableTest {
             CREATE TABLE wallets (id integer PRIMARY KEY, name text, balance numeric, rate numeric, zero float8, nothing jsonb NOT NULL,
                 spelt json, beyond json, shifted text[], padded bpchar);
             CREATE TRIGGER quiet BEFORE UPDATE ON wallets FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();
+            CREATE TABLE ledgers (id integer PRIMARY KEY, amounts numeric[], parsed jsonb, spelt json);
             CREATE TABLE widened (id integer PRIMARY KEY, price real);
             CREATE TABLE queried (LIKE types INCLUDING ALL);
             CREATE TABLE people (id integer PRIMARY KEY, name text, email text, visits integer);
@@ -153,6 +154,7 @@ class UserTableTest {
             + Shop.map("accounts")
             + Shop.map("changing")
             + Shop.map("wallets")
+            + Shop.map("ledgers")
             + Shop.map("widened", "value-format: columns")
             + Shop.map("queried")
             + Shop.map("people", "value-format: columns")
@@ -288,6 +290,31 @@ class UserTableTest {
                 1,
                 "{'id':1,'name':'Eve','balance':1234.1234567890124,'rate':null,'zero':-0,'nothing':0,"
                         + "'spelt':{'a':'é','b':1.1},'beyond':1,'shifted':['a'],'padded':'a'}");
+    }
+
+    @Test
+    void a_put_that_rounds_a_number_inside_an_array_or_a_document_is_refused() {
+        String exact = "1234.123456789012345678";
+        String rounded = "1234.1234567890124";
+        String row = "{'id':1,'amounts':[1.5,%1$s],'parsed':{'a': [%1$s], 'b': 1},'spelt':{'a':%1$s,'b':1}}";
+        IMap<Integer, HazelcastJsonValue> ledgers = client.getMap("ledgers");
+        ledgers.set(1, json(row.formatted(exact)));
+
+        for (String field : List.of(
+                "'amounts':[1.5,%s]",
+                "'parsed':{'b':1,'a':[%s]}", "'spelt':{'a':%s,'b':1}", "'parsed':{'a':[%s],'b':2}")) {
+            assertThatThrownBy(() -> ledgers.set(1, json("{" + field.formatted(rounded) + "}")))
+                    .hasMessageContaining("from " + exact + " to a double");
+        }
+        assertHolds(ledgers, 1, row.formatted(exact));
+
+        // These keep the number, spell the double as no parser does, or only mention it.
+        ledgers.set(
+                1,
+                json("{'amounts':[%1$s,%2$s],'parsed':[%2$s0],'spelt':['%2$s',1e999999]}".formatted(exact, rounded)));
+        ledgers.set(1, json("{'amounts':[%s]}".formatted(rounded)));
+        assertHolds(
+                ledgers, 1, "{'id':1,'amounts':[%1$s],'parsed':[%1$s0],'spelt':['%1$s',1e999999]}".formatted(rounded));
     }
 
     @Test
