@@ -130,7 +130,7 @@ class ConfigFolderTest {
     void an_export_that_began_without_a_shard_is_not_resumed() throws IOException {
         Path file = Files.createFile(remote.folder().resolve("short.ndjson"));
         Files.writeString(Path.of(file + ".checkpoint"), """
-                {"map":"kv","format":"NDJSON","bytes":0,"entries":0,"ranges":[{"shard":"shard-1"}]}""");
+                {"map":"kv","format":"NDJSON with expiry times","bytes":0,"entries":0,"ranges":[{"shard":"shard-1"}]}""");
 
         assertThat(remote.grid("export", "kv", file.toString())
                         .expect(ExitCode.BAD_INPUT)

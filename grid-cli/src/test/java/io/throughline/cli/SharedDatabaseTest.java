@@ -274,13 +274,10 @@ class SharedDatabaseTest {
         awaitSubscriber();
 
         add(grid, "'carts-*': {key-format: any, value-format: any, schema: carts, outside-writes: seen-at-once}");
-        edit(grid, "\n  kv:\n", "\n  kv:\n    entry-ttl: row\n");
-        assertThat(Throughline.migrationScript(grid.throughlineYaml(), null)).contains("-- The publication to_reports");
-        assertThatThrownBy(() -> Throughline.open(grid.throughlineYaml()))
-                .hasMessageContainingAll("columns in kv, carts.", "--subscribers-ready")
-                .satisfies(refusal -> giveToSubscriber(String.valueOf(refusal.getMessage())));
-        ExistingPostgres.migrateForReadySubscribers(grid);
-        awaitSubscriber();
+        add(grid, "notes: {value-format: text, entry-ttl: memory}");
+        aMigrationWaitsForTheSubscriber(grid, "carts", "notes");
+        edit(grid, ", entry-ttl: memory}", "}");
+        aMigrationWaitsForTheSubscriber(grid, "columns in notes.");
 
         anUpgradeWaitsForTheSubscriber(grid);
 
@@ -291,7 +288,17 @@ class SharedDatabaseTest {
         newer.execute("published", "UPDATE throughline.grid SET made_at = now()");
         awaitSubscriber();
         remove(newer, "published", grid);
-        newer.execute("reports", "DROP SCHEMA throughline, kv, documents, blobs, carts CASCADE");
+        newer.execute("reports", "DROP SCHEMA throughline, kv, documents, blobs, carts, notes CASCADE");
+        awaitSubscriber();
+    }
+
+    private static void aMigrationWaitsForTheSubscriber(GridDirectory grid, String... named) {
+        assertThat(Throughline.migrationScript(grid.throughlineYaml(), null)).contains("-- The publication to_reports");
+        assertThatThrownBy(() -> Throughline.open(grid.throughlineYaml()))
+                .hasMessageContainingAll(named)
+                .hasMessageContaining("--subscribers-ready")
+                .satisfies(refusal -> giveToSubscriber(String.valueOf(refusal.getMessage())));
+        ExistingPostgres.migrateForReadySubscribers(grid);
         awaitSubscriber();
     }
 
