@@ -3,6 +3,7 @@ package io.throughline.client;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -87,6 +88,24 @@ class ThreadsEndTest {
             assertThatThrownBy(() -> resultOf(new Unanswered().start(engine, 0)))
                     .hasCauseInstanceOf(HazelcastInstanceNotActiveException.class);
             await().untilAsserted(() -> assertThat(threadsSince(before)).isEmpty());
+        }
+    }
+
+    @Test
+    void a_report_that_waits_for_a_member_does_not_break_the_clients_shutdown(GridDatabase database) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
+            Path settings =
+                    Throughline.of(grid.member(0)).orElseThrow().config().file();
+            HazelcastInstance client = grid.newClient();
+            try (ResilientGrid resilient = ResilientGrid.open(client, settings, new SimpleMeterRegistry())) {
+                ResilientMap<String> kv = resilient.map("kv");
+                Set<Thread> before = Thread.getAllStackTraces().keySet();
+                grid.shutDown(grid.member(0));
+                assertThat(kv.put("key", "value")).isEqualTo(ServedBy.SHARD);
+                await().until(() -> threadsSince(before).contains("throughline-client-report"));
+
+                assertThatCode(client::shutdown).doesNotThrowAnyException();
+            }
         }
     }
 

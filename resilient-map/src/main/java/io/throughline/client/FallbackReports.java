@@ -33,6 +33,14 @@ final class FallbackReports implements Runnable {
         this.breakers = breakers;
     }
 
+    /**
+     * Gets the topic while the members answer. If a client is shut down while it waits for a new proxy, that call throws before it has
+     * finished (5.7.0, {@code ProxyManager.destroy}), and a report is likely to wait.
+     */
+    void prepare() {
+        hazelcast.getTopic(TOPIC);
+    }
+
     /** Returns at once. */
     @Override
     public void run() {

@@ -98,6 +98,11 @@ final class Fallbacks implements AutoCloseable {
         return timer;
     }
 
+    /** Call this right after a member has opened a map. */
+    void mapOpened() {
+        reports.prepare();
+    }
+
     /** @throws RefusedException if this client has been closed */
     void refuseIfClosed() {
         if (isClosed()) {

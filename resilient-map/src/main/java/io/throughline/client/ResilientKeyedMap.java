@@ -83,6 +83,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
             Fallbacks fallbacks,
             @Nullable BiPredicate<byte[], Object> fits) {
         this.map = hazelcast.getMap(name);
+        fallbacks.mapOpened();
         this.writer = new CacheWriter(hazelcast, map);
         this.near = NearCopies.of(hazelcast, map, fallbacks.config().overlay());
         if (near != null) {
