@@ -18,6 +18,7 @@ import java.util.Set;
  * @param notApplied the attempts of the batch that their rows did not take
  * @param timely the deadlines that each row accepted, if its attempt overwrites others
  * @param changed the conditional writes whose rows were not as expected
+ * @param absent the deletes that {@linkplain RowWrite#looksForEntry looked for an entry}, and found none
  * @param altered the writes that a trigger or a rule has skipped or changed
  * @param expired the column of the last value of each expired entry that the batch has removed or overwritten
  * @param userRows the rows that are in users' tables
@@ -30,6 +31,7 @@ public record BatchReply(
         Map<RowAddress, AttemptOutcome> notApplied,
         Map<RowAddress, TimelyDeadlines> timely,
         Set<RowAddress> changed,
+        Set<RowAddress> absent,
         Set<RowAddress> altered,
         Map<RowAddress, Object> expired,
         UserRows userRows) {

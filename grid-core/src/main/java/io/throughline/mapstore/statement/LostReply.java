@@ -21,10 +21,11 @@ import java.util.Set;
  * What has become of the writes of a batch that has committed, and whose {@link BatchReply} was lost. It does not judge attempts.
  *
  * @param leftAlone the writes that certainly did not apply, because their rows were not as expected or refused them
+ * @param absent the deletes that found no entry
  * @param unclear the writes that a trigger may have skipped or changed, and whose rows do not prove otherwise or are in a locked table
  * @param userRows the rows of users' tables as they are now
  */
-public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> unclear, UserRows userRows) {
+public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> absent, Set<RowAddress> unclear, UserRows userRows) {
 
     /**
      * @param notes the batch's entry among the {@link CommittedBatches}
@@ -34,6 +35,12 @@ public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> unclear, User
             Connection connection, CommitGuard guard, WriteStatement batch, String notes, List<RowWrite> wanted)
             throws SQLException {
         Set<RowAddress> leftAlone = batch.leftAlone(notes.replace(SqlTerms.UNWRITTEN, ""));
+        Set<RowAddress> absent = new HashSet<>();
+        for (RowWrite write : wanted) {
+            if (write.looksForEntry() && leftAlone.remove(write.address())) {
+                absent.add(write.address());
+            }
+        }
         Set<RowAddress> unclear = new HashSet<>();
         UserRows userRows = new UserRows();
         for (List<RowWrite> writes : wanted.stream()
@@ -57,7 +64,7 @@ public record LostReply(Set<RowAddress> leftAlone, Set<RowAddress> unclear, User
                 writes.forEach(write -> unclear.add(write.address()));
             }
         }
-        return new LostReply(leftAlone, unclear, userRows);
+        return new LostReply(leftAlone, absent, unclear, userRows);
     }
 
     private static boolean intercepts(Connection connection, CommitGuard guard, Table table) throws SQLException {

@@ -40,6 +40,8 @@ public final class WriteStatement {
         /** Comes first, so that listeners also hear of an expired entry that this batch overwrites. */
         EXPIRE,
         CONDITIONAL,
+        /** The deletes whose rows have no entry. */
+        ABSENT,
         DELETE,
         ATTEMPT,
         UPSERT,
@@ -67,24 +69,28 @@ public final class WriteStatement {
                         : List.of(ONE_BY_ONE, OUTCOMES, READ_BACK);
             }
             return switch (row.expiry().change()) {
-                case WITH_VALUE ->
-                    row.table().has(Trait.ROW_ENDS) && !row.expectsEntry()
-                            ? List.of(EXPIRE, ofPutOrDelete(row))
-                            : List.of(ofPutOrDelete(row));
-                case UNHEARD -> List.of(ofPutOrDelete(row));
+                case WITH_VALUE -> ofOwnRow(row, row.table().has(Trait.ROW_ENDS) && !row.expectsEntry());
+                case UNHEARD -> ofOwnRow(row, false);
                 case KEPT -> List.of(row.isConditional() ? CONDITIONAL : CHANGE_VALUE);
                 case ALONE -> List.of(CHANGE_END);
                 case REACHED -> List.of(EXPIRE);
             };
         }
 
-        boolean writesValues() {
-            return this != EXPIRE && this != CHANGE_END;
+        private static List<Kind> ofOwnRow(RowWrite row, boolean expires) {
+            if (row.looksForEntry()) {
+                return expires ? List.of(EXPIRE, ABSENT, DELETE) : List.of(ABSENT, DELETE);
+            }
+            return expires ? List.of(EXPIRE, ofPutOrDelete(row)) : List.of(ofPutOrDelete(row));
         }
 
-        /** Tells whether its statement notes the writes that do not apply, with {@link SqlTerms#NOTE_LEFT_ALONE}. */
+        boolean writesValues() {
+            return this != EXPIRE && this != ABSENT && this != CHANGE_END;
+        }
+
+        /** Tells whether its statement notes the writes that change no entry, with {@link SqlTerms#NOTE_LEFT_ALONE}. */
         boolean leavesAlone() {
-            return this == CONDITIONAL || this == ONE_BY_ONE || this == CHANGED;
+            return this == CONDITIONAL || this == ABSENT || this == ONE_BY_ONE || this == CHANGED;
         }
 
         private static Kind ofPutOrDelete(RowWrite row) {
@@ -108,6 +114,7 @@ public final class WriteStatement {
                 case CHANGE_END -> table.ends().changeEnds(rows);
                 case CONDITIONAL -> table.batches().conditional(rows);
                 case CHANGED -> table.computedRows().changed(rows);
+                case ABSENT -> table.batches().absent(rows);
                 case DELETE -> table.batches().delete(rows);
                 case ATTEMPT -> table.batches().attempt(rows, maxClockSkew);
                 case UPSERT -> table.batches().put(rows);
@@ -242,6 +249,7 @@ public final class WriteStatement {
         Map<RowAddress, TimelyDeadlines> timely = new HashMap<>();
         Map<RowAddress, Object> expired = new HashMap<>();
         Set<RowAddress> changed = new HashSet<>();
+        Set<RowAddress> absent = new HashSet<>();
         UserRows userRows = new UserRows();
         for (Part part : parts) {
             part.sql().skipToLastResult(statement);
@@ -249,9 +257,10 @@ public final class WriteStatement {
                 switch (part.kind()) {
                     case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied, timely);
                     case EXPIRE -> expired.putAll(part.table().ends().readExpired(result, part.rows()));
-                    case CONDITIONAL, CHANGED -> {
+                    case CONDITIONAL, CHANGED, ABSENT -> {
+                        Set<RowAddress> noted = part.kind() == Kind.ABSENT ? absent : changed;
                         while (result.next()) {
-                            changed.add(part.rows().get(result.getInt(1) - 1).address());
+                            noted.add(part.rows().get(result.getInt(1) - 1).address());
                         }
                     }
                     case ONE_BY_ONE -> userRows.readRefusals(result, part.table(), part.rows());
@@ -297,6 +306,7 @@ public final class WriteStatement {
                     Map.copyOf(notApplied),
                     timely,
                     changed,
+                    absent,
                     altered,
                     expired,
                     userRows);
@@ -305,7 +315,7 @@ public final class WriteStatement {
         }
     }
 
-    /** Returns the writes that this batch has noted as not applied. */
+    /** Returns the writes that this batch has noted as changing no entry. */
     Set<RowAddress> leftAlone(String notes) {
         List<Part> noting = Lists.filter(parts, part -> part.kind().leavesAlone());
         String[] ofParts = notes.split(",", -1);

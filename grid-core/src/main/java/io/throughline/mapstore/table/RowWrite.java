@@ -56,6 +56,11 @@ public record RowWrite(
         return value == null && expiry.change() != Expiry.Change.ALONE;
     }
 
+    /** Tells whether its batch notes that the row had no entry. Such a write takes effect all the same. */
+    public boolean looksForEntry() {
+        return deletes() && !isConditional() && !table().has(Table.Trait.COMPUTED_ROWS);
+    }
+
     public Verb verb() {
         return deletes() ? Verb.REMOVE : Verb.PUT;
     }

@@ -191,6 +191,11 @@ public interface Table {
 
         Sql delete(List<RowWrite> rows);
 
+        /** Returns the positions of the rows that have no entry, counted from 1. */
+        default Sql absent(List<RowWrite> rows) {
+            throw new UnsupportedOperationException("only Throughline's own tables look for entries");
+        }
+
         /** Puts and deletes the rows that are as expected. The last statement returns the positions of the others, counted from 1. */
         Sql conditional(List<RowWrite> rows);
 

@@ -476,6 +476,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     private void complete(PendingWrite row, BatchReply reply) {
         AttemptOutcome outcome = reply.outcomeOf(row.row());
         SQLException refusal = reply.userRows().refusalOf(row.address());
+        if (reply.absent().contains(row.address())) {
+            row.foundNoEntry();
+        }
         if (reply.changed().contains(row.address())) {
             row.fail(BatchFailures.changed(row));
         } else if (refusal != null) {

@@ -64,6 +64,9 @@ record LostBatch(
         LostReply reply = LostReply.of(
                 connection, guard, statement, entry.leftAlone().get(), Lists.map(writes, PendingWrite::row));
         for (PendingWrite write : writes) {
+            if (reply.absent().contains(write.address())) {
+                write.foundNoEntry();
+            }
             if (reply.leftAlone().contains(write.address())) {
                 write.provedNotStored();
             } else if (reply.unclear().contains(write.address())) {

@@ -22,6 +22,7 @@ public final class PendingWrite extends Pending {
     private final RowWrite row;
     private volatile boolean migrationRetry;
     private volatile boolean skipping;
+    private volatile boolean foundNoEntry;
     private volatile boolean metLockWithoutHolder;
     private volatile @Nullable Object expired;
     private volatile @Nullable String stored;
@@ -101,6 +102,15 @@ public final class PendingWrite extends Pending {
     /** Tells whether this write has succeeded without its answer. That can take long, so others may have changed its row since. */
     public boolean wasLookedUp() {
         return lostIn != null;
+    }
+
+    void foundNoEntry() {
+        foundNoEntry = true;
+    }
+
+    /** Tells whether a delete that has succeeded has removed an entry. */
+    public boolean hadEntry() {
+        return row.isConditional() ? row.expectsEntry() : !foundNoEntry;
     }
 
     void foundExpired(@Nullable Object column) {

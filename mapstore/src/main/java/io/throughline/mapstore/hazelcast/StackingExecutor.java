@@ -21,6 +21,7 @@ import io.throughline.mapstore.hazelcast.correction.cluster.ConcurrentRetries;
 import io.throughline.mapstore.hazelcast.correction.record.ChangesTogether;
 import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
 import io.throughline.mapstore.hazelcast.correction.record.PutAllTogether;
+import io.throughline.mapstore.hazelcast.entries.UncachedDelete;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
@@ -67,6 +68,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
             RemoveOpSteps.DELETE,
             RemoveIfSameOpSteps.DELETE,
             DeleteOpSteps.DELETE,
+            UncachedDelete.STEP,
             EntryOpSteps.STORE,
             EntryOpSteps.DELETE);
 

@@ -287,6 +287,15 @@ public final class GridMapStore
     }
 
     @Override
+    public boolean deleteEntry(Object key) {
+        PendingWrite write =
+                pending(Verb.REMOVE, key, null, map().partitionOf(key).getPartitionId(), Fingerprint.ANY);
+        submit(write);
+        await(write, key, null);
+        return write.hadEntry();
+    }
+
+    @Override
     public void deleteAll(Collection<Object> keys) {
         WritesTogether<PendingWrite> writes = together(this::submitOneOfMany, (write, key) -> await(write, key, null));
         for (Object key : keys) {

@@ -93,6 +93,31 @@ class StoredOnceTest {
     }
 
     @Test
+    void a_delete_tells_whether_there_was_an_entry_and_leaves_a_later_write_alone() throws Exception {
+        String key = key("deleted");
+        Runnable insert = () -> shop.execute(
+                "INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('%s', %d, 'later', now())"
+                        .formatted(
+                                key,
+                                grid.member(0)
+                                        .getPartitionService()
+                                        .getPartition(key)
+                                        .getPartitionId()));
+
+        for (boolean hadEntry : List.of(false, true)) {
+            assertThat(resultOf(withoutAnswer(
+                            key,
+                            () -> grid.kv()
+                                    .deleteAsync(key)
+                                    .toCompletableFuture()
+                                    .join(),
+                            insert)))
+                    .isEqualTo(hadEntry);
+            assertThat(row("kv", key)).containsExactly("later");
+        }
+    }
+
+    @Test
     void a_put_is_found_on_the_promoted_standby() throws Exception {
         String key = key("failover");
         LocalShards shards = database.shards();

@@ -92,6 +92,10 @@ final class EntriesBatches implements Table.Batches {
 
     private static final String KEYS = "unnest(<<?::text[], >>?::{key}[]) AS batch (<<map, >>key)";
 
+    private static final String ABSENT = """
+            SELECT batch.number, %s FROM unnest(<<?::text[], >>?::{key}[]) WITH ORDINALITY AS batch (<<map, >>key, number)
+            WHERE NOT EXISTS (SELECT FROM {table} AS row WHERE {row_of_batch} AND {row.live} OFFSET 0)""";
+
     private static final String DELETE =
             "DELETE FROM {table} AS row USING %s WHERE {row_of_batch} AND not_before <= 0 AND attempts IS NULL AND %s";
 
@@ -134,6 +138,7 @@ final class EntriesBatches implements Table.Batches {
 
     private final EntriesLayout layout;
     private final String attemptOutcome;
+    private final String absent;
     private final String delete;
     private final String tombstone;
 
@@ -156,6 +161,7 @@ final class EntriesBatches implements Table.Batches {
     EntriesBatches(EntriesLayout layout) {
         this.layout = layout;
         this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW, ""));
+        this.absent = layout.fill(ABSENT.formatted(SqlTerms.NOTE_LEFT_ALONE));
         this.delete = layout.fill(DELETE.formatted(KEYS, MAY_WRITE));
         this.tombstone = layout.fill(TOMBSTONE.formatted(KEYS, MAY_WRITE));
     }
@@ -219,6 +225,11 @@ final class EntriesBatches implements Table.Batches {
         return arePermanent
                 ? sql
                 : sql.with(row.expiry().ttlMillis()).with(row.expiry().maxIdleMillis());
+    }
+
+    @Override
+    public Sql absent(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(absent), rows);
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import java.util.List;
@@ -95,10 +96,7 @@ final class EntryRoute {
             return withStoredValue(state);
         }
         if (operation instanceof PlainOperations.Delete) {
-            // A delete is stored even if it finds no row, so that no earlier write with an unknown outcome can appear
-            // after it.
-            return step ->
-                    step == RemoveOpSteps.LOAD ? new LoadForEvent(RemoveOpSteps.DELETE, DeleteOpSteps.DELETE) : step;
+            return step -> step == RemoveOpSteps.LOAD ? deleteAfterMiss(records(state)) : step;
         }
         if (operation instanceof GetEntryViewOperation && operation.getThreadId() != CopyEviction.THREAD_ID) {
             return step -> stepOfView(step, state);
@@ -123,6 +121,17 @@ final class EntryRoute {
 
     private static EntryRecordStore records(State state) {
         return (EntryRecordStore) state.getRecordStore();
+    }
+
+    /**
+     * A delete is stored even if it finds no row, so that no earlier write with an unknown outcome can appear after it. Interceptors need
+     * the old value, and the batches of a user's table do not look for it.
+     */
+    private static IMapOpStep deleteAfterMiss(EntryRecordStore records) {
+        return records.hasInterceptors()
+                        || StoreArguments.of(records.getMapContainer()).store().readsBack()
+                ? new LoadForEvent(RemoveOpSteps.DELETE, DeleteOpSteps.DELETE)
+                : UncachedDelete.STEP;
     }
 
     /** A set does not load by itself, unless the map has interceptors. */

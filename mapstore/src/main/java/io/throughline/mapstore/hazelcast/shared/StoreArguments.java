@@ -80,6 +80,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, TimedWrite write);
 
+        /** Deletes a row, and tells whether it had an entry. A store that {@link #readsBack} cannot tell. */
+        boolean deleteEntry(Object key);
+
         /** Tells whether a row can have this key. */
         boolean acceptsKey(Object key);
 
