@@ -133,6 +133,11 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return heap / 16;
     }
 
+    /** The keys that query caches have been sent. Beyond this, a partition that has changed is sent again as a whole. */
+    public long keysOfQueryCaches() {
+        return heap / 16;
+    }
+
     /** Answers that clients have not read yet. */
     public long answers() {
         return share(4);

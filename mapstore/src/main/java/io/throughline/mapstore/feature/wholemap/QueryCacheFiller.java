@@ -9,11 +9,13 @@ import com.hazelcast.map.impl.query.QueryResultRow;
 import com.hazelcast.map.impl.query.Result;
 import com.hazelcast.map.impl.query.Target;
 import io.throughline.mapstore.internal.CodedMessage;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The member's query engine. Hazelcast fills a new query cache by asking each member's engine for its local entries. */
-record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryEngine hazelcasts) implements QueryEngine {
+record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryCacheChecks checks, QueryEngine hazelcasts)
+        implements QueryEngine {
 
     private static final Logger log = LoggerFactory.getLogger(QueryCacheFiller.class);
 
@@ -25,8 +27,10 @@ record QueryCacheFiller(StoredCalls calls, QueryCacheRepairs repairs, QueryEngin
             return hazelcasts.execute(query, target);
         }
         repairs.followFills(map);
+        Consumer<QueryResult> sent = checks.followFill(query);
         try {
             QueryResult rows = new StoredQueryEngine(calls, hazelcasts).execute(query, target);
+            sent.accept(rows);
             return (T) (query.getIterationType() == IterationType.ENTRY ? new Snapshot(rows) : rows);
         } catch (HazelcastException failure) {
             // A client's getQueryCache throws this failure, but a member's ignores it.

@@ -184,19 +184,17 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
      * that. For each partition, a client then walks through all entries of each cache, and its listeners wait meanwhile (5.7.0,
      * {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
      */
-    private void repair(String map, Set<Integer> partitions, Set<Integer> stale) {
+    CompletableFuture<?> repair(String map, Set<Integer> partitions, Set<Integer> stale) {
         if (!calls.seesRows(map)) {
-            var unused = CompletableFuture.runAsync(() -> forget(map, stale), thread)
-                    .exceptionally(failure -> {
-                        warn(map, failure);
-                        stale.forEach(partition -> rowsChanged(map, partition, null));
-                        return null;
-                    });
-            return;
+            return CompletableFuture.runAsync(() -> forget(map, stale), thread).exceptionally(failure -> {
+                warn(map, failure);
+                stale.forEach(partition -> rowsChanged(map, partition, null));
+                return null;
+            });
         }
         Set<Integer> unfilled = ConcurrentHashMap.newKeySet();
         unfilled.addAll(partitions);
-        var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))
+        return all(partitions.stream().map(partition -> settled(new Place(map, partition))))
                 .thenRunAsync(
                         () -> calls.call(map, rows -> {
                             forget(map, stale);
@@ -262,21 +260,30 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
             keys.forEach(key -> evictions.evict(place.map(), key, place.partition()));
             return CompletableFuture.completedFuture(true);
         }
+        return send(place, keys, false);
+    }
+
+    /** Sends those of the keys whose rows still differ from the {@link SentEntries}. A failure is not repeated. */
+    CompletableFuture<?> sendDifferences(String map, int partition, List<Data> keys) {
+        return send(new Place(map, partition), keys, true);
+    }
+
+    private CompletableFuture<?> send(Place place, List<Data> keys, boolean onlyDifferences) {
         int next = Math.min(KEYS_EACH_OPERATION, keys.size());
         List<Data> some = keys.subList(0, next);
         CompletableFuture<?> first = new RepublishOperation(
-                        place.map(), some, () -> tellFills(place.map(), place.partition(), some))
+                        place.map(), some, onlyDifferences, () -> tellFills(place.map(), place.partition(), some))
                 .start(engine, place.partition());
         return next == keys.size()
                 ? first
-                : first.thenCompose(done -> republish(place, keys.subList(next, keys.size())));
+                : first.thenCompose(done -> send(place, keys.subList(next, keys.size()), onlyDifferences));
     }
 
     private static CompletableFuture<?> all(Stream<CompletableFuture<?>> futures) {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
     }
 
-    private void warn(String map, Throwable failure) {
+    void warn(String map, Throwable failure) {
         if (!thread.isShutdown() && nextWarning.hasPassed()) {
             nextWarning = Deadline.after(Duration.ofMinutes(1));
             log.warn(

@@ -24,6 +24,7 @@ import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.correction.index.IndexScanProbe;
 import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
@@ -69,6 +70,7 @@ public final class StoredCalls implements Feature {
     private final Function<ThroughlineException, HazelcastException> answer;
     private final ExecutorService clientThreads;
     private final QueryCacheRepairs repairs;
+    private final QueryCacheChecks checks;
     private final UnopenedMaps unopened;
     private final Function<String, Runnable> beforeGets;
 
@@ -100,6 +102,7 @@ public final class StoredCalls implements Feature {
         threads.allowCoreThreadTimeOut(true);
         this.clientThreads = threads;
         this.repairs = new QueryCacheRepairs(core, this, context);
+        this.checks = new QueryCacheChecks(this, repairs, context, limits);
         this.unopened = new UnopenedMaps(core, scanners);
     }
 
@@ -117,7 +120,8 @@ public final class StoredCalls implements Feature {
             MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions, beforeGets);
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
-            hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, hazelcasts));
+            MapHooks.linkAccumulators();
+            hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, checks, hazelcasts));
             if (hasPlainMaps()) {
                 unopened.putInto(hooks);
             }
@@ -136,6 +140,9 @@ public final class StoredCalls implements Feature {
 
     @Override
     public void start() {
+        if (config.hasScannedMaps()) {
+            checks.start();
+        }
         if (hasPlainMaps()) {
             unopened.start();
         }
@@ -285,6 +292,7 @@ public final class StoredCalls implements Feature {
     @Override
     public void close() {
         clientThreads.shutdownNow();
+        checks.close();
         repairs.close();
         unopened.close();
         scanners.close();

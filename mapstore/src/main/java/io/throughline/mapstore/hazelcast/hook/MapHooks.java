@@ -19,6 +19,8 @@ import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
 import com.hazelcast.map.impl.nearcache.MapNearCacheManager;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.map.impl.query.QueryEngine;
+import com.hazelcast.map.impl.querycache.accumulator.Accumulator;
+import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import com.hazelcast.spi.impl.proxyservice.impl.DistributedObjectFuture;
 import com.hazelcast.spi.impl.proxyservice.impl.ProxyRegistry;
@@ -44,6 +46,7 @@ public final class MapHooks {
 
     private static final String COMPARATOR = "valueComparator";
     private static final String INTERCEPTORS = "interceptorRegistry";
+    private static final String ACCUMULATORS = "accumulators";
     private static final String FILTERS = "filteringStrategy";
 
     private final MapService service;
@@ -174,6 +177,29 @@ public final class MapHooks {
                 FILTERS,
                 caches,
                 PrivateFields.get(MapEventPublisherImpl.class, FILTERS, events));
+    }
+
+    /** Checks at the member's start that {@link #wrapAccumulator} will work. */
+    public static void linkAccumulators() throws ReflectiveOperationException {
+        PrivateFields.require(PartitionAccumulatorRegistry.class, ACCUMULATORS);
+    }
+
+    /** Wraps what takes one partition's events for a query cache, and returns the wrapper. */
+    @SuppressWarnings("unchecked") // The field has this type.
+    public static Accumulator<?> wrapAccumulator(
+            PartitionAccumulatorRegistry cache, int partition, UnaryOperator<Accumulator<?>> wrapper) {
+        try {
+            var all = (Map<Integer, Accumulator<?>>)
+                    PrivateFields.get(PartitionAccumulatorRegistry.class, ACCUMULATORS, cache);
+            Accumulator<?> wrapped = null;
+            while (wrapped == null) { // A migration may remove it in between.
+                cache.getOrCreate(partition);
+                wrapped = all.computeIfPresent(partition, (same, found) -> wrapper.apply(found));
+            }
+            return wrapped;
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     /** Checks at the member's start that {@link #replaceDataStore} will work. */

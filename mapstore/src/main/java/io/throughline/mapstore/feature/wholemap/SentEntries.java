@@ -1,0 +1,188 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.querycache.accumulator.Accumulator;
+import com.hazelcast.map.impl.querycache.event.QueryCacheEventData;
+import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
+import io.throughline.mapstore.hazelcast.hook.MapHooks;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one query cache has been sent of one partition: the keys, each with a hash of its value. It stands in front of Hazelcast's
+ * accumulator, so it sees every event, and ends with the accumulator when the partition leaves this member. Thread-safe.
+ */
+final class SentEntries implements InvocationHandler {
+
+    /** What the hash table and the objects around one key take in the heap. */
+    private static final int BYTES_AROUND_KEY = 112;
+
+    private static final class Sent {
+        private long hash;
+        private int missedScans;
+    }
+
+    private final Accumulator<?> accumulator;
+    private final boolean withValues;
+    private Map<Data, Sent> entries = new HashMap<>();
+    private boolean complete;
+    private boolean keepsKeys = true;
+    private long bytes;
+    private long sum;
+
+    private SentEntries(Accumulator<?> accumulator, boolean withValues) {
+        this.accumulator = accumulator;
+        this.withValues = withValues;
+    }
+
+    /** Begins to follow the events, unless that has begun already. */
+    static SentEntries follow(PartitionAccumulatorRegistry cache, int partition) {
+        return Objects.requireNonNull(behind(MapHooks.wrapAccumulator(
+                cache,
+                partition,
+                found -> behind(found) != null
+                        ? found
+                        : (Accumulator<?>) Proxy.newProxyInstance(
+                                Accumulator.class.getClassLoader(),
+                                new Class<?>[] {Accumulator.class},
+                                new SentEntries(found, cache.getInfo().isIncludeValue())))));
+    }
+
+    static @Nullable SentEntries behind(@Nullable Accumulator<?> accumulator) {
+        return accumulator instanceof Proxy ? (SentEntries) Proxy.getInvocationHandler(accumulator) : null;
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("accumulate") && arguments[0] instanceof QueryCacheEventData event) {
+            note(event);
+        }
+        try {
+            return method.invoke(accumulator, arguments);
+        } catch (InvocationTargetException failure) {
+            throw Objects.requireNonNull(failure.getCause());
+        }
+    }
+
+    private synchronized void note(QueryCacheEventData event) {
+        EntryEventType type = EntryEventType.getByType(event.getEventType());
+        if (type == EntryEventType.CLEAR_ALL || type == EntryEventType.EVICT_ALL) {
+            reset(true);
+        } else if (type == EntryEventType.REMOVED || type == EntryEventType.EVICTED || type == EntryEventType.EXPIRED) {
+            remove(event.getDataKey());
+        } else {
+            put(event.getDataKey(), event.getDataNewValue());
+        }
+    }
+
+    /** @param empty true if the query cache has nothing of this partition, and false if nobody knows what it has */
+    synchronized void reset(boolean empty) {
+        entries = new HashMap<>();
+        complete = empty;
+        keepsKeys = true;
+        bytes = 0;
+        sum = 0;
+    }
+
+    synchronized void put(Data key, @Nullable Data value) {
+        long hash = hashOf(key, value);
+        sum += hash;
+        if (keepsKeys) {
+            Sent sent = new Sent();
+            sent.hash = hash;
+            Sent earlier = entries.put(key, sent);
+            if (earlier == null) {
+                bytes += BYTES_AROUND_KEY + key.totalSize();
+            } else {
+                sum -= earlier.hash;
+            }
+        }
+    }
+
+    private void remove(Data key) {
+        Sent earlier = entries.remove(key);
+        if (earlier != null) {
+            bytes -= BYTES_AROUND_KEY + key.totalSize();
+            sum -= earlier.hash;
+        } else if (!keepsKeys) {
+            sum++; // The entry's hash is unknown, so the sum must match no rows.
+        }
+    }
+
+    long hashOf(Data key, @Nullable Data value) {
+        long ofValue = withValues && value != null ? value.hash64() + value.getType() : 0;
+        return key.hash64() * (2 * ofValue + 1);
+    }
+
+    /**
+     * Returns whether the query cache needs an event for a row.
+     *
+     * @param value null if there is no row
+     * @param matches whether the row belongs in the query cache
+     */
+    boolean differs(Data key, @Nullable Data value, BooleanSupplier matches) {
+        long hash = hashOf(key, value);
+        boolean held;
+        synchronized (this) {
+            Sent sent = entries.get(key);
+            held = sent != null;
+            if (sent != null && value != null) {
+                sent.missedScans = 0;
+                if (withValues) {
+                    return sent.hash != hash;
+                }
+            }
+        }
+        return held != (value != null && matches.getAsBoolean());
+    }
+
+    synchronized boolean has(Data key) {
+        return entries.containsKey(key);
+    }
+
+    /** Each key counts as missed by this scan, until {@link #differs} is shown its row. */
+    synchronized void beginScan() {
+        entries.values().forEach(sent -> sent.missedScans++);
+    }
+
+    synchronized List<Data> missedBy(int scans) {
+        return entries.entrySet().stream()
+                .filter(entry -> entry.getValue().missedScans >= scans)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Frees the heap. Until the partition is emptied, only the {@link #sum} tells whether it differs from its rows. */
+    synchronized void dropKeys() {
+        entries = new HashMap<>();
+        keepsKeys = false;
+        bytes = 0;
+    }
+
+    /** Returns false if the query cache may have entries that an earlier owner has sent. */
+    synchronized boolean isComplete() {
+        return complete;
+    }
+
+    synchronized boolean keepsKeys() {
+        return keepsKeys;
+    }
+
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Returns the sum of the entries' hashes. */
+    synchronized long sum() {
+        return sum;
+    }
+}
