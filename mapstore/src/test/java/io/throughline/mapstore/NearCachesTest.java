@@ -127,6 +127,24 @@ class NearCachesTest {
     }
 
     @Test
+    void the_holder_of_a_lock_gets_a_row_that_its_near_cache_held_as_absent() {
+        for (int i = 0; i < 20; i++) {
+            String key = "inserted-" + i;
+            IMap<String, String> kv = rememberedAsAbsent("kv", key);
+            insert("kv", key, "%s");
+
+            if (i % 2 == 0) {
+                kv.lock(key);
+            } else {
+                assertThat(kv.tryLock(key)).isTrue();
+            }
+            assertThat(kv.get(key)).isEqualTo("by SQL");
+            kv.set(key, "mine");
+            kv.unlock(key);
+        }
+    }
+
+    @Test
     void the_change_feed_ends_a_remembered_absence() {
         IMap<String, String> watched = rememberedAsAbsent("watched", "updated");
 

@@ -73,6 +73,11 @@ public final class GridMembers {
         return member.getAttribute(ATTRIBUTE) != null;
     }
 
+    /** Tells whether a member runs a release after 0.6.0. */
+    public static boolean announcesProtocol(Member member) {
+        return member.getAttribute(PROTOCOL) != null;
+    }
+
     /** Told the address of each member that may not join, and why. */
     public void onRefusal(BiConsumer<String, String> listener) {
         refusalListeners.add(listener);

@@ -3,15 +3,20 @@ package io.throughline.mapstore.feature.nearcache;
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import io.micrometer.core.instrument.Gauge;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
 import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Sends invalidations at once, and empties the Near Caches that would never forget an old answer by themselves. */
 public final class NearCacheSupport implements Feature {
 
     private final MemberCore core;
     private final NearCacheWatch watch;
+    private final Map<Integer, UUID> partitionUuids = new ConcurrentHashMap<>();
 
     public NearCacheSupport(MemberCore core) {
         this.core = core;
@@ -20,13 +25,19 @@ public final class NearCacheSupport implements Feature {
 
     @Override
     public void install() {
-        core.patches()
-                .install(Patch.NEAR_CACHE_INVALIDATIONS, hooks -> hooks.maps().wrapInvalidator(this::prompt));
+        core.patches().install(Patch.NEAR_CACHE_INVALIDATIONS, hooks -> {
+            hooks.maps().wrapInvalidator(this::prompt);
+            hooks.messages()
+                    .add(
+                            ClientMessages.Stage.LOCK_ANSWERS,
+                            new LockAnswers(
+                                    core.member().engine(), core.config().storedMaps(), partitionUuids));
+        });
     }
 
     private Invalidator prompt(Invalidator hazelcasts) {
         return new PromptInvalidator(
-                core.member().engine(), core.config().storedMaps(), hazelcasts, watch::findClients);
+                core.member().engine(), core.config().storedMaps(), hazelcasts, watch::findClients, partitionUuids);
     }
 
     @Override

@@ -9,6 +9,7 @@ import com.hazelcast.map.impl.EventListenerFilter;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.properties.ClusterProperty;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -28,8 +29,14 @@ final class PromptInvalidator extends BatchInvalidator {
     private final Predicate<String> maps;
     private final boolean batchesOthers;
     private final Runnable beforeDestroy;
+    private final Map<Integer, UUID> partitionUuids;
 
-    PromptInvalidator(NodeEngineImpl engine, Predicate<String> maps, Invalidator hazelcasts, Runnable beforeDestroy) {
+    PromptInvalidator(
+            NodeEngineImpl engine,
+            Predicate<String> maps,
+            Invalidator hazelcasts,
+            Runnable beforeDestroy,
+            Map<Integer, UUID> partitionUuids) {
         super(
                 MapService.SERVICE_NAME,
                 engine.getProperties().getInteger(ClusterProperty.MAP_INVALIDATION_MESSAGE_BATCH_SIZE),
@@ -40,6 +47,7 @@ final class PromptInvalidator extends BatchInvalidator {
         this.maps = maps;
         this.batchesOthers = hazelcasts instanceof BatchInvalidator;
         this.beforeDestroy = beforeDestroy;
+        this.partitionUuids = partitionUuids;
     }
 
     /** Hazelcast removes the map's listeners right after this (5.7.0, {@code MapServiceContextImpl.destroyMap}). */
@@ -51,7 +59,9 @@ final class PromptInvalidator extends BatchInvalidator {
 
     @Override
     protected Invalidation newInvalidation(Data key, String map, UUID source, int partition) {
-        return super.newInvalidation(key, map, maps.test(map) ? NOBODY : source, partition);
+        Invalidation made = super.newInvalidation(key, map, maps.test(map) ? NOBODY : source, partition);
+        partitionUuids.put(partition, made.getPartitionUuid());
+        return made;
     }
 
     @Override

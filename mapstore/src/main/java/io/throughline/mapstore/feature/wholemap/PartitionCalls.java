@@ -153,15 +153,19 @@ final class PartitionCalls implements ClientMessages.Link {
             };
         }
         if (message.getMessageType() == MapReplaceAllCodec.REQUEST_MESSAGE_TYPE) {
-            MessageTask replacing = task instanceof MapReplaceAllMessageTask
-                    ? new MapReplaceAllMessageTask(message, engine.getNode(), connection) {
-                        @Override
-                        protected Throwable peelIfNeeded(Throwable failure) {
-                            return ofOnePartition(super.peelIfNeeded(failure));
-                        }
-                    }
-                    : task;
-            return new ReplaceAllTask(message, engine.getNode(), connection, replacing, writable);
+            return new ReplaceAllTask(
+                    message,
+                    engine.getNode(),
+                    connection,
+                    answering -> task instanceof MapReplaceAllMessageTask
+                            ? new MapReplaceAllMessageTask(message, engine.getNode(), answering) {
+                                @Override
+                                protected Throwable peelIfNeeded(Throwable failure) {
+                                    return ofOnePartition(super.peelIfNeeded(failure));
+                                }
+                            }
+                            : next.create(message, answering),
+                    writable);
         }
         if (MERGED_BY_MEMBER.contains(task.getClass()) && task instanceof AbstractMessageTask<?> merging) {
             CallHooks.sendThrough(

@@ -4,24 +4,24 @@ import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapReplaceAllCodec;
 import com.hazelcast.client.impl.protocol.task.AbstractMessageTask;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.instance.impl.Node;
-import com.hazelcast.internal.locksupport.LockSupportService;
-import com.hazelcast.internal.locksupport.operations.LockOperation;
 import com.hazelcast.internal.nio.Connection;
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.serialization.impl.HeapData;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
-import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
-import io.throughline.mapstore.hazelcast.correction.record.LockedRows;
+import io.throughline.mapstore.feature.wholemap.ReplaceAllMarks.Request;
+import io.throughline.mapstore.hazelcast.hook.WatchedConnections;
 import io.throughline.mapstore.store.ClientErrors;
-import java.nio.ByteBuffer;
+import io.throughline.mapstore.writer.GridMembers;
 import java.security.Permission;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,24 +29,26 @@ import org.jspecify.annotations.Nullable;
  * Keeps a client's {@code replaceAll} from running twice in a partition. The client sends one request for each partition, and sends it again
  * if it loses its connection before the answer (5.7.0, {@code MapReplaceAllCodec} calls it retryable).
  *
- * <p>The second copy differs from a new call only in that it comes through another connection. So a request first leaves a mark that names
- * its client, its function and its connection, and it fails as unknown if it finds the mark of another connection. The mark is a lock with
- * a lease, on a key that no entry has. Hazelcast backs it up and moves it with the partition, so it outlives its owner.
+ * <p>The second copy differs from a new call only in that it comes through another connection. So a request first asks the {@link
+ * ReplaceAllMarks} of every member, which outlive its own. If one objects, the request waits for the proof that it is of a new call, and
+ * fails as unknown without it.
  */
 final class ReplaceAllTask extends AbstractMessageTask<MapReplaceAllCodec.RequestParameters> {
 
-    /** A client sends nothing again after its invocation timeout, which is two minutes by default. */
-    private static final Duration REMEMBERED = Duration.ofMinutes(3);
+    /** The proof is another request of the same call, which the client has sent at the same time. */
+    private static final int TRIES = 20;
 
-    private final MessageTask replacing;
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private final Function<Connection, MessageTask> replacing;
     private final Predicate<String> writable;
 
-    /** @param replacing checks the client's rights, does the work and answers */
+    /** @param replacing makes the task that checks the client's rights, does the work and answers */
     ReplaceAllTask(
             ClientMessage request,
             Node node,
             Connection connection,
-            MessageTask replacing,
+            Function<Connection, MessageTask> replacing,
             Predicate<String> writable) {
         super(request, node, connection);
         this.replacing = replacing;
@@ -63,60 +65,74 @@ final class ReplaceAllTask extends AbstractMessageTask<MapReplaceAllCodec.Reques
         int partition = clientMessage.getPartitionId();
         int partitions = nodeEngine.getPartitionService().getPartitionCount();
         if (partition < 0 || partition >= partitions || !writable.test(parameters.name)) {
-            replace();
+            replace(connection);
             return;
         }
-        var unused = nodeEngine
-                .getOperationService()
-                .<Boolean>invokeOnPartition(LockSupportService.SERVICE_NAME, marking(partition, partitions), partition)
-                .whenCompleteAsync(
-                        (marked, failure) -> {
-                            if (failure == null && marked) {
-                                replace();
-                            } else {
-                                handleProcessingFailure(failure == null ? secondCopy() : failure);
-                            }
-                        },
-                        nodeEngine.getExecutionService().getExecutor(ExecutionService.ASYNC_EXECUTOR));
+        mark(request(), ReplaceAllMarks.of(nodeEngine).takeEarlier(request()), TRIES);
     }
 
-    private void replace() {
-        if (replacing instanceof PartitionSpecificRunnable ofPartition) {
+    @SuppressWarnings("unchecked") // Hazelcast's map has a raw type.
+    private Request request() {
+        return new Request(
+                endpoint.getUuid() + " " + parameters.function.hash64() + " " + parameters.name,
+                clientMessage.getPartitionId(),
+                (UUID) connection.attributeMap().computeIfAbsent(ReplaceAllTask.class, first -> UUID.randomUUID()),
+                clientMessage.getCorrelationId());
+    }
+
+    private void mark(Request request, long earlier, int tries) {
+        ExecutionService executors = nodeEngine.getExecutionService();
+        CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+        for (Member member : nodeEngine.getClusterService().getMembers()) {
+            if (GridMembers.announcesProtocol(member)) {
+                all = all.thenCombine(ask(member, new MarkReplaceAll(request, earlier)), Boolean::logicalAnd);
+            }
+        }
+        var unused = all.whenCompleteAsync(
+                (admitted, failure) -> {
+                    if (failure == null && admitted) {
+                        replace(noting(request));
+                    } else if (tries > 1) {
+                        var unusedRetry = executors.schedule(
+                                () -> mark(request, earlier, tries - 1), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+                    } else {
+                        handleProcessingFailure(failure == null ? secondCopy() : failure);
+                    }
+                },
+                executors.getExecutor(ExecutionService.ASYNC_EXECUTOR));
+    }
+
+    /** It fails if the member leaves, and the next try goes without that member. Only the methods of Hazelcast's future deserialize an answer. */
+    private CompletableFuture<Boolean> ask(Member member, MarkReplaceAll marking) {
+        return nodeEngine
+                .getOperationService()
+                .invokeOnTarget(MapService.SERVICE_NAME, marking, member.getAddress())
+                .thenApply(Boolean.TRUE::equals);
+    }
+
+    /** Only success is noted, because a client sends a request again through the same connection after some errors. */
+    private Connection noting(Request request) {
+        return WatchedConnections.beforeEachWrite(connection, answer -> {
+            if (answer.getMessageType() == MapReplaceAllCodec.RESPONSE_MESSAGE_TYPE) {
+                ReplaceAllMarks.of(nodeEngine).answered(request);
+            }
+        });
+    }
+
+    private void replace(Connection answering) {
+        MessageTask task = replacing.apply(answering);
+        if (task instanceof PartitionSpecificRunnable ofPartition) {
             nodeEngine.getOperationService().execute(ofPartition);
         } else {
-            replacing.run();
+            task.run();
         }
-    }
-
-    /** The holder is the connection, because a client's own locks end when it has no connection left. */
-    @SuppressWarnings("unchecked") // Hazelcast's map has a raw type.
-    private Operation marking(int partition, int partitions) {
-        LockSupportService locks = getService(LockSupportService.SERVICE_NAME);
-        return new LockOperation(
-                        MapService.getObjectNamespace(parameters.name),
-                        mark(partition, partitions),
-                        LockedRows.THREAD_OF_MARKS,
-                        Math.min(REMEMBERED.toMillis(), locks.getMaxLeaseTimeInMillis()),
-                        0,
-                        clientMessage.getCorrelationId(),
-                        false)
-                .setCallerUuid((UUID)
-                        connection.attributeMap().computeIfAbsent(ReplaceAllTask.class, first -> UUID.randomUUID()));
-    }
-
-    /** A serialized key begins with the hash that chooses its partition, unless that is zero. */
-    private Data mark(int partition, int partitions) {
-        byte[] key = serializationService
-                .toData("replaceAll " + endpoint.getUuid() + " " + parameters.function.hash64() + " " + partition)
-                .toByteArray();
-        return new HeapData(ByteBuffer.wrap(key).putInt(partitions + partition).array());
     }
 
     private RuntimeException secondCopy() {
         return ClientErrors.of(new UnknownOutcomeException(
                 ErrorCode.CALL_INCOMPLETE,
                 "this client has sent the same replaceAll on map '" + parameters.name
-                        + "' through another connection in the last " + REMEMBERED.toMinutes()
+                        + "' through another connection in the last " + ReplaceAllMarks.REMEMBERED.toMinutes()
                         + " minutes, as it does when it loses a connection during the call. Some entries may be replaced, and none twice."
                         + " Do not repeat the call at once, because that would replace those entries again."
                         + " Read the entries. To apply the function again, wait that long or use executeOnEntries.",

@@ -52,7 +52,9 @@ public final class ClientMessages {
         /** Serves requests for the cluster view, and passes the client on to other members. */
         SHARED_VIEWS,
         /** Answers calls on a whole map from its rows. */
-        WHOLE_MAP_CALLS
+        WHOLE_MAP_CALLS,
+        /** Drops a key from the Near Cache of a client that locks it. */
+        LOCK_ANSWERS
     }
 
     /** One link of the chain. It must be thread-safe, and must not block. If it replaces the task of a get, getAll, set or put, it is asked twice. */

@@ -156,6 +156,31 @@ class InterruptedCallsTest {
     }
 
     @Test
+    void a_replace_all_can_be_repeated_after_partitions_have_moved(GridDatabase database) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 2, yaml -> STORED + yaml)) {
+            grid.awaitSafe();
+            HazelcastInstance client = grid.newClient();
+            try {
+                IMap<String, String> map = client.getMap("kv");
+                for (int i = 0; i < 100; i++) {
+                    map.set("key-" + i, "v");
+                }
+                map.replaceAll(new AddX());
+                assertThat(grid.kv().getLocalMapStats().getLockedEntryCount()).isZero();
+                grid.join();
+                grid.awaitSafe();
+                map.replaceAll(new AddX());
+                grid.shutDown(grid.member(1));
+                map.replaceAll(new AddX());
+
+                assertThat(map.values()).hasSize(100).containsOnly("vxxx");
+            } finally {
+                client.shutdown();
+            }
+        }
+    }
+
+    @Test
     void a_processor_whose_owner_is_lost_is_not_run_again_and_the_call_says_that_it_is_incomplete(GridDatabase database)
             throws SQLException {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 3, yaml -> STORED + yaml + "write: {timeout: 5m}\n")) {

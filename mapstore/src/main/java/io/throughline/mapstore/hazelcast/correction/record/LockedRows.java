@@ -50,9 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedRows {
 
-    /** No real thread has this id. A lock with it is the member's own mark, and its key is not that of a row. */
-    public static final long THREAD_OF_MARKS = Long.MIN_VALUE;
-
     /** A lock for which operations are in the queue. It keeps its note after an {@code unlock}. */
     private static final class Holding {
         private final LockResource lock;
@@ -119,7 +116,7 @@ public final class LockedRows {
     }
 
     private static boolean isOfApplication(LockResource lock) {
-        return lock.isLocked() && !lock.isTransactional() && !lock.isLocal() && lock.getThreadId() != THREAD_OF_MARKS;
+        return lock.isLocked() && !lock.isTransactional() && !lock.isLocal();
     }
 
     /** Reads the rows of the locks that the running task takes. Whatever their holders send arrives after that has begun. */
