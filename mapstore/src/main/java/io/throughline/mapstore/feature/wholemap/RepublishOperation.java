@@ -116,7 +116,7 @@ final class RepublishOperation extends LocalOperation {
         }
     }
 
-    /** A new owner cannot name the keys that are gone, so it has the query cache forget the partition. */
+    /** The successor of a lost owner cannot name the keys that are gone, so it has the query cache forget the partition. */
     private SentEntries sentTo(PartitionAccumulatorRegistry cache) {
         SentEntries sent = SentEntries.follow(cache, getPartitionId());
         if (!sent.isComplete() && cache.getInfo().isPopulate()) {

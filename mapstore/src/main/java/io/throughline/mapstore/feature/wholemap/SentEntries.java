@@ -2,6 +2,7 @@ package io.throughline.mapstore.feature.wholemap;
 
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.impl.HeapData;
 import com.hazelcast.map.impl.querycache.accumulator.Accumulator;
 import com.hazelcast.map.impl.querycache.event.QueryCacheEventData;
 import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
@@ -10,6 +11,8 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one query cache has been sent of one partition: the keys, each with a hash of its value. It stands in front of Hazelcast's
- * accumulator, so it sees every event, and ends with the accumulator when the partition leaves this member. Thread-safe.
+ * accumulator, so it sees every event, and ends with it. {@link QueryCacheHandover} gives it to the partition's next owner. Thread-safe.
  */
 final class SentEntries implements InvocationHandler {
 
@@ -27,8 +30,12 @@ final class SentEntries implements InvocationHandler {
     private static final int BYTES_AROUND_KEY = 112;
 
     private static final class Sent {
-        private long hash;
+        private final long hash;
         private int missedScans;
+
+        Sent(long hash) {
+            this.hash = hash;
+        }
     }
 
     private final Accumulator<?> accumulator;
@@ -97,9 +104,7 @@ final class SentEntries implements InvocationHandler {
         long hash = hashOf(key, value);
         sum += hash;
         if (keepsKeys) {
-            Sent sent = new Sent();
-            sent.hash = hash;
-            Sent earlier = entries.put(key, sent);
+            Sent earlier = entries.put(key, new Sent(hash));
             if (earlier == null) {
                 bytes += BYTES_AROUND_KEY + key.totalSize();
             } else {
@@ -166,6 +171,29 @@ final class SentEntries implements InvocationHandler {
         entries = new HashMap<>();
         keepsKeys = false;
         bytes = 0;
+    }
+
+    /** Returns what {@link #restore} takes on another member. */
+    synchronized byte[] toBytes() {
+        // The objects around a key take more room than its length and its hash.
+        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(1 + Long.BYTES + bytes));
+        out.put((byte) (keepsKeys ? 1 : 0)).putLong(sum);
+        entries.forEach((key, sent) ->
+                out.putInt(key.totalSize()).put(key.toByteArray()).putLong(sent.hash));
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    synchronized void restore(byte[] ofEarlierOwner) {
+        ByteBuffer in = ByteBuffer.wrap(ofEarlierOwner);
+        reset(true);
+        keepsKeys = in.get() == 1;
+        sum = in.getLong();
+        while (in.hasRemaining()) {
+            byte[] key = new byte[in.getInt()];
+            long hash = in.get(key).getLong();
+            entries.put(new HeapData(key), new Sent(hash));
+            bytes += BYTES_AROUND_KEY + key.length;
+        }
     }
 
     /** Returns false if the query cache may have entries that an earlier owner has sent. */

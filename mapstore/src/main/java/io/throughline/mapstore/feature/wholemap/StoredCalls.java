@@ -21,6 +21,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.index.IndexScanProbe;
 import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
@@ -72,6 +73,7 @@ public final class StoredCalls implements Feature {
     private final QueryCacheRepairs repairs;
     private final QueryCacheChecks checks;
     private final UnopenedMaps unopened;
+    private final MemberInternals member;
     private final Function<String, Runnable> beforeGets;
 
     /** Building a table's SQL takes a tenth as long as a query that finds a few rows. */
@@ -104,6 +106,7 @@ public final class StoredCalls implements Feature {
         this.repairs = new QueryCacheRepairs(core, this, context);
         this.checks = new QueryCacheChecks(this, repairs, context, limits);
         this.unopened = new UnopenedMaps(core, scanners);
+        this.member = core.member();
     }
 
     @Override
@@ -121,6 +124,7 @@ public final class StoredCalls implements Feature {
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
             MapHooks.linkAccumulators();
+            member.register(QueryCacheHandover.SERVICE_NAME, new QueryCacheHandover(context));
             hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, checks, hazelcasts));
             if (hasPlainMaps()) {
                 unopened.putInto(hooks);

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -132,6 +133,30 @@ class QueryCacheChecksTest {
         }
 
         assertThat(heard).containsExactlyInAnyOrder("ADDED written", "ADDED first", "ADDED second");
+    }
+
+    @Test
+    void listeners_hear_nothing_of_a_member_that_joins_and_leaves() {
+        IMap<String, String> map = client.getMap("app-moving");
+        IntStream.range(0, 50).forEach(number -> map.set("key-" + number, "same"));
+        QueryCache<String, String> cache = map.getQueryCache("moving", Predicates.alwaysTrue(), true);
+        await().until(() -> cache.size() == 50);
+        List<String> heard = eventsOf(cache);
+        awaitEndOfFill();
+
+        HazelcastInstance member = grid.join();
+        grid.awaitSafe();
+        String key = cache.keySet().stream()
+                .filter(each -> grid.ownersOf(each).contains(member))
+                .findFirst()
+                .orElseThrow();
+        onShards("DELETE FROM app.entries WHERE map = 'app-moving' AND key = '" + key + "'");
+        grid.shutDown(member);
+        grid.awaitSafe();
+
+        await().until(() -> !heard.isEmpty());
+        assertThat(heard).containsExactly("REMOVED " + key);
+        assertThat(cache.size()).isEqualTo(49);
     }
 
     @Test
