@@ -9,6 +9,8 @@ package io.throughline.mapstore.row;
  */
 public record RowTimes(long leftMillis, Lifetime lifetime, long ageMillis) {
 
+    public static final RowTimes ENDLESS = new RowTimes(TimeToLive.NONE, Lifetime.ENDLESS, 0);
+
     public boolean isEndless() {
         return leftMillis == TimeToLive.NONE && lifetime.equals(Lifetime.ENDLESS);
     }

@@ -242,6 +242,9 @@ public interface Table {
         /** Gives existing entries a new time to live. */
         Sql changeEnds(List<RowWrite> rows);
 
+        /** Returns a cheap expression that is true if {@link #expired} may find something. */
+        String anyExpired();
+
         /** Finds expired entries of all maps in the table, those that expired first before the others. */
         List<ExpiredKey> expired(
                 Connection connection, Collection<Integer> partitions, Waiting waiting, Position from, int limit)

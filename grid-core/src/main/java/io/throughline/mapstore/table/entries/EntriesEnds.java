@@ -93,6 +93,11 @@ final class EntriesEnds implements Table.Ends {
     }
 
     @Override
+    public String anyExpired() {
+        return "(SELECT min(expires_at) FROM " + layout.name() + ") <= now()";
+    }
+
+    @Override
     public List<ExpiredKey> expired(
             Connection connection, Collection<Integer> partitions, Waiting waiting, Position from, int limit)
             throws SQLException {

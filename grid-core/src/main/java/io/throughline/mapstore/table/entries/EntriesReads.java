@@ -34,9 +34,9 @@ final class EntriesReads implements Table.Reads {
     private static final String NOT_ENDING =
             "[[ AND (expires_at IS NULL OR expires_at > now() + interval '1 minute')]]";
 
-    /** {@code least} ignores the null of a permanent row. Subtracting the timestamps themselves would fail for {@code infinity}. */
-    private static final String TTL =
-            "[[, ceil(least(date_part('epoch', expires_at) - date_part('epoch', now()), 2147483647) * 1000)::bigint AS ttl]]";
+    /** Subtracting the timestamps themselves would fail for {@code infinity}. */
+    private static final String TTL = "[[, CASE WHEN expires_at IS NOT NULL THEN"
+            + " ceil(least(date_part('epoch', expires_at) - date_part('epoch', now()), 2147483647) * 1000)::bigint END AS ttl]]";
 
     /** An end that SQL has set stands in place of the map's time to live. */
     private static final String LIFETIME =
@@ -101,10 +101,11 @@ final class EntriesReads implements Table.Reads {
     @Override
     public RowTimes times(ResultSet row, int first) throws SQLException {
         long left = TimeToLive.ofHazelcast(row.getLong(first));
-        return layout.plain()
-                ? new RowTimes(
-                        left, new Lifetime(row.getLong(first + 1), row.getLong(first + 2)), row.getLong(first + 3))
-                : OwnLifetime.times(left, row.getArray(first + 1));
+        if (layout.plain()) {
+            return new RowTimes(
+                    left, new Lifetime(row.getLong(first + 1), row.getLong(first + 2)), row.getLong(first + 3));
+        }
+        return left == TimeToLive.NONE ? RowTimes.ENDLESS : OwnLifetime.times(left, row.getArray(first + 1));
     }
 
     private Sql query(String text, List<Key> keys) {

@@ -54,7 +54,7 @@ final class OwnLifetime {
 
     /** @param current the value of {@link #CURRENT}. Without it, the time that is left stands for the time to live. */
     static RowTimes times(long leftMillis, @Nullable Array current) throws SQLException {
-        if (current == null || leftMillis == TimeToLive.NONE) {
+        if (current == null) {
             return new RowTimes(leftMillis, new Lifetime(leftMillis, TimeToLive.NONE), 0);
         }
         Long[] parts = (Long[]) current.getArray();

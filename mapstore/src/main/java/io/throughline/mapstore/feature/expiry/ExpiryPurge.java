@@ -89,8 +89,9 @@ final class ExpiryPurge implements MemberShard.Task {
             boolean more = false;
             while (!closed.await(more ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 more = false;
+                Set<String> due = new DueTables(pool, tables).find();
                 for (Pass pass : passes) {
-                    more |= pass.advance();
+                    more |= pass.advance(due.contains(pass.table.name()));
                 }
             }
         } catch (InterruptedException e) {
@@ -117,14 +118,14 @@ final class ExpiryPurge implements MemberShard.Task {
         }
 
         /** Returns whether more rows may be due. */
-        boolean advance() throws InterruptedException {
+        boolean advance(boolean due) throws InterruptedException {
             long begin = System.nanoTime();
             if (begin - nextStep < 0) {
                 return false;
             }
             boolean more = completeLifetimes();
             long searched = System.nanoTime() - begin;
-            more |= step();
+            more |= step(due);
             if (!more && !(waiting.ages().isEmpty() && unconfigured.isEmpty())) {
                 nextStep =
                         begin + Math.min(REST_FOR_EACH_SEARCH * (searched + lastSearchNanos), LONGEST_REST.toNanos());
@@ -161,9 +162,9 @@ final class ExpiryPurge implements MemberShard.Task {
         }
 
         /** Returns whether more rows may be waiting. */
-        private boolean step() throws InterruptedException {
+        private boolean step(boolean due) throws InterruptedException {
             try {
-                List<ExpiredKey> found = find();
+                List<ExpiredKey> found = find(due);
                 if (!awaited.accepts(found.stream().map(ExpiredKey::map).toList(), waiting)) {
                     return true;
                 }
@@ -187,9 +188,11 @@ final class ExpiryPurge implements MemberShard.Task {
             return false;
         }
 
-        private List<ExpiredKey> find() throws SQLException {
-            List<Integer> owned = partitions.get();
+        private List<ExpiredKey> find(boolean due) throws SQLException {
+            List<Integer> owned = due ? partitions.get() : List.of();
             if (owned.isEmpty()) {
+                waiting = awaited.waiting();
+                lastSearchNanos = 0;
                 return List.of();
             }
             try (ShardConnection connection = pool.connect()) {

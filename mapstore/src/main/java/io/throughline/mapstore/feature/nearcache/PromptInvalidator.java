@@ -9,7 +9,6 @@ import com.hazelcast.map.impl.EventListenerFilter;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.properties.ClusterProperty;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -29,14 +28,8 @@ final class PromptInvalidator extends BatchInvalidator {
     private final Predicate<String> maps;
     private final boolean batchesOthers;
     private final Runnable beforeDestroy;
-    private final Map<Integer, UUID> partitionUuids;
 
-    PromptInvalidator(
-            NodeEngineImpl engine,
-            Predicate<String> maps,
-            Invalidator hazelcasts,
-            Runnable beforeDestroy,
-            Map<Integer, UUID> partitionUuids) {
+    PromptInvalidator(NodeEngineImpl engine, Predicate<String> maps, Invalidator hazelcasts, Runnable beforeDestroy) {
         super(
                 MapService.SERVICE_NAME,
                 engine.getProperties().getInteger(ClusterProperty.MAP_INVALIDATION_MESSAGE_BATCH_SIZE),
@@ -47,7 +40,6 @@ final class PromptInvalidator extends BatchInvalidator {
         this.maps = maps;
         this.batchesOthers = hazelcasts instanceof BatchInvalidator;
         this.beforeDestroy = beforeDestroy;
-        this.partitionUuids = partitionUuids;
     }
 
     /** Hazelcast removes the map's listeners right after this (5.7.0, {@code MapServiceContextImpl.destroyMap}). */
@@ -59,9 +51,7 @@ final class PromptInvalidator extends BatchInvalidator {
 
     @Override
     protected Invalidation newInvalidation(Data key, String map, UUID source, int partition) {
-        Invalidation made = super.newInvalidation(key, map, maps.test(map) ? NOBODY : source, partition);
-        partitionUuids.put(partition, made.getPartitionUuid());
-        return made;
+        return super.newInvalidation(key, map, maps.test(map) ? NOBODY : source, partition);
     }
 
     @Override
