@@ -1,8 +1,10 @@
 package io.throughline.client;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.topic.ITopic;
 import io.throughline.mapstore.common.Daemons;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,7 @@ final class FallbackReports implements Runnable {
     private final ClientMeters meters;
     private final MemberBreakers breakers;
     private final AtomicBoolean isTelling = new AtomicBoolean();
+    private final AtomicBoolean prepared = new AtomicBoolean();
     private long told;
     private volatile @Nullable Thread teller;
 
@@ -35,10 +38,18 @@ final class FallbackReports implements Runnable {
 
     /**
      * Gets the topic while the members answer. If a client is shut down while it waits for a new proxy, that call throws before it has
-     * finished (5.7.0, {@code ProxyManager.destroy}), and a report is likely to wait.
+     * finished (5.7.0, {@code ProxyManager.destroy}), and a report is likely to wait. The first call waits for a second at most.
      */
     void prepare() {
-        hazelcast.getTopic(TOPIC);
+        if (!prepared.getAndSet(true) && isTelling.compareAndSet(false, true)) {
+            Thread opener = Daemons.start("throughline-client-report", () -> useTopic(topic -> {}));
+            teller = opener;
+            try {
+                opener.join(1_000);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Returns at once. */
@@ -62,9 +73,12 @@ final class FallbackReports implements Runnable {
     }
 
     private void tell(long fallbacks, long open) {
+        useTopic(topic -> topic.publish(hazelcast.getLocalEndpoint().getUuid() + " " + fallbacks + " " + open));
+    }
+
+    private void useTopic(Consumer<ITopic<String>> use) {
         try {
-            String client = hazelcast.getLocalEndpoint().getUuid().toString();
-            hazelcast.getTopic(TOPIC).publish(client + " " + fallbacks + " " + open);
+            use.accept(hazelcast.getTopic(TOPIC));
         } catch (RuntimeException e) {
             log.debug("no member heard of the fallbacks", e);
         } finally {
