@@ -133,7 +133,7 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return heap / 16;
     }
 
-    /** The keys that query caches have been sent. Beyond this, a partition that has changed is sent again as a whole. */
+    /** The keys that query caches have been sent. Beyond this, the largest partitions are no longer compared with their rows. */
     public long keysOfQueryCaches() {
         return heap / 16;
     }

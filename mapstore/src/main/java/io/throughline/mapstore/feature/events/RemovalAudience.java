@@ -50,9 +50,7 @@ final class RemovalAudience {
         try {
             query.eval(entry);
         } catch (RuntimeException failed) {
-            // A predicate may fail on the null. If it has failed before that, Hazelcast tries it again and logs the
-            // failure.
-            return entry.asked;
+            // A predicate may fail on the null. If it has failed earlier, Hazelcast tries it again and logs that.
         }
         return entry.asked;
     }

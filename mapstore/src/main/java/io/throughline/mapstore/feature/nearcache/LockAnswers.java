@@ -6,13 +6,14 @@ import com.hazelcast.client.impl.protocol.codec.MapAddNearCacheInvalidationListe
 import com.hazelcast.client.impl.protocol.codec.builtin.StringCodec;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.internal.nio.Connection;
+import com.hazelcast.internal.nio.ConnectionType;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.impl.HeapData;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.WatchedConnections;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -32,11 +33,8 @@ final class LockAnswers implements ClientMessages.Link {
 
     private final NodeEngineImpl engine;
     private final Predicate<String> storedMaps;
-    private final Map<Integer, UUID> partitionUuids;
 
-    /** @param partitionUuids those of the latest invalidations. Any other makes a Near Cache drop the whole partition. */
-    LockAnswers(NodeEngineImpl engine, Predicate<String> storedMaps, Map<Integer, UUID> partitionUuids) {
-        this.partitionUuids = partitionUuids;
+    LockAnswers(NodeEngineImpl engine, Predicate<String> storedMaps) {
         this.engine = engine;
         this.storedMaps = storedMaps;
     }
@@ -67,18 +65,24 @@ final class LockAnswers implements ClientMessages.Link {
     }
 
     /**
-     * The event takes none of the map's sequence numbers. Its flag makes the Java client handle it as it does answers, and not on its
+     * The event takes none of the map's sequence numbers. A flag, for which the C++ client would drop it, makes the Java client handle it as it does answers, and not on its
      * event threads. A busy one gives answers to two threads in turn, so each gets a copy (5.7.0, {@code ClientResponseHandlerSupplier}).
      */
     private void invalidate(Connection connection, long listener, Data key) {
-        UUID ofPartition = partitionUuids.get(engine.getPartitionService().getPartitionId(key));
-        for (int copy = 0; copy < 2; copy++) {
+        // Any other UUID makes a Near Cache drop the whole partition.
+        UUID ofPartition = engine.<MapService>getService(MapService.SERVICE_NAME)
+                .getMapServiceContext()
+                .getMapNearCacheManager()
+                .getInvalidator()
+                .getMetaDataGenerator()
+                .getOrCreateUuid(engine.getPartitionService().getPartitionId(key));
+        boolean java = ConnectionType.JAVA_CLIENT.equals(((ServerConnection) connection).getConnectionType());
+        for (int copies = java ? 2 : 1; copies > 0; copies--) {
             ClientMessage event = MapAddNearCacheInvalidationListenerCodec.encodeIMapInvalidationEvent(
-                    key,
-                    PromptInvalidator.NOBODY,
-                    Objects.requireNonNullElse(ofPartition, PromptInvalidator.NOBODY),
-                    1);
-            event.getStartFrame().flags |= ClientMessage.BACKUP_EVENT_FLAG;
+                    key, PromptInvalidator.NOBODY, ofPartition, 1);
+            if (java) {
+                event.getStartFrame().flags |= ClientMessage.BACKUP_EVENT_FLAG;
+            }
             connection.write(event.setCorrelationId(listener));
         }
     }

@@ -7,16 +7,12 @@ import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
 import java.time.Duration;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Sends invalidations at once, and empties the Near Caches that would never forget an old answer by themselves. */
 public final class NearCacheSupport implements Feature {
 
     private final MemberCore core;
     private final NearCacheWatch watch;
-    private final Map<Integer, UUID> partitionUuids = new ConcurrentHashMap<>();
 
     public NearCacheSupport(MemberCore core) {
         this.core = core;
@@ -31,13 +27,13 @@ public final class NearCacheSupport implements Feature {
                     .add(
                             ClientMessages.Stage.LOCK_ANSWERS,
                             new LockAnswers(
-                                    core.member().engine(), core.config().storedMaps(), partitionUuids));
+                                    core.member().engine(), core.config().storedMaps()));
         });
     }
 
     private Invalidator prompt(Invalidator hazelcasts) {
         return new PromptInvalidator(
-                core.member().engine(), core.config().storedMaps(), hazelcasts, watch::findClients, partitionUuids);
+                core.member().engine(), core.config().storedMaps(), hazelcasts, watch::findClients);
     }
 
     @Override

@@ -22,6 +22,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the changes that nobody has told the members of. While a map has a query cache, each member regularly compares the rows of its
@@ -29,10 +31,15 @@ import java.util.function.Consumer;
  */
 final class QueryCacheChecks implements AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger(QueryCacheChecks.class);
+
     private static final long PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** The pause is at least this many times as long as the scans before it, which bounds their load on the shards. */
     private static final int PAUSE_FOR_EACH_SCAN = 10;
+
+    /** A scan that leaves gaps is repeated at once, so many times at most. */
+    private static final int MOST_SCANS = 20;
 
     private final StoredCalls calls;
     private final QueryCacheRepairs repairs;
@@ -59,6 +66,7 @@ final class QueryCacheChecks implements AutoCloseable {
         List<PartitionAccumulatorRegistry> candidates =
                 RepublishOperation.publishersOf(query.getMapName(), context).stream()
                         .filter(cache -> !cache.getInfo().isPublishable()
+                                && cache.getInfo().isPopulate()
                                 && cache.getInfo().getPredicate() == query.getPredicate())
                         .filter(cache -> !filling.contains(cache))
                         .toList();
@@ -126,9 +134,16 @@ final class QueryCacheChecks implements AutoCloseable {
                 size.getKey().dropKeys();
             }
         }
+        if (bytes > limits.keysOfQueryCaches()) {
+            log.warn(
+                    "The keys of the query caches of {} need more than {} MiB, so some partitions of those caches no longer follow SQL."
+                            + " Give the members more heap, or narrow the predicates, and create the query caches again.",
+                    maps,
+                    limits.keysOfQueryCaches() >> 20);
+        }
     }
 
-    /** Returns how many nanoseconds the slowest shard's scan took. A shard that fails does not count, and does not stop the others. */
+    /** Returns how many nanoseconds the longest scan took. A shard that fails does not stop the others. */
     private long check(String map) {
         List<PartitionAccumulatorRegistry> caches = RepublishOperation.publishersOf(map, context).stream()
                 .filter(cache -> cache.getInfo().isPublishable())
@@ -138,9 +153,13 @@ final class QueryCacheChecks implements AutoCloseable {
             if (!caches.isEmpty()) {
                 calls.call(
                         map,
-                        rows -> rows.onShards(
-                                calls.ownPartitions(),
-                                share -> slowest.accumulateAndGet(check(rows, caches, share.partitions()), Math::max)));
+                        rows -> rows.onShards(calls.ownPartitions(), share -> {
+                            int scans = 1;
+                            while (check(rows, caches, share.partitions(), slowest) && scans < MOST_SCANS) {
+                                scans++;
+                            }
+                            return scans;
+                        }));
             }
         } catch (RuntimeException failure) {
             repairs.warn(map, failure);
@@ -148,26 +167,26 @@ final class QueryCacheChecks implements AutoCloseable {
         return slowest.get();
     }
 
-    private long check(StoredRows rows, List<PartitionAccumulatorRegistry> caches, Set<Integer> partitions) {
-        String map = rows.table().map();
+    /** Returns whether another scan should follow at once. */
+    private boolean check(
+            StoredRows rows, List<PartitionAccumulatorRegistry> caches, Set<Integer> partitions, AtomicLong slowest) {
         RowComparison comparison = new RowComparison(rows, caches, partitions, limits.query());
         long began = System.nanoTime();
-        // A scan that begins again shows some rows twice, which at worst has a partition sent again.
-        rows.following(() -> rows.scan(new Search(Predicates.alwaysTrue(), partitions, true), () -> row -> {
-            comparison.compare(row);
-            return true;
-        }));
-        long took = System.nanoTime() - began;
-        Set<Integer> stale = comparison.stalePartitions();
-        CompletableFuture.allOf(comparison.suspects().entrySet().stream()
-                        .map(keys -> repairs.sendDifferences(map, keys.getKey(), List.copyOf(keys.getValue())))
-                        .toArray(CompletableFuture<?>[]::new))
-                .exceptionally(migrating -> null) // The next check finds the same differences.
-                .join();
-        if (!stale.isEmpty()) {
-            repairs.repair(map, Set.copyOf(stale), stale).join();
+        try {
+            rows.following(() -> rows.scan(new Search(Predicates.alwaysTrue(), partitions, true), () -> row -> {
+                comparison.compare(row);
+                return true;
+            }));
+        } finally {
+            slowest.accumulateAndGet(System.nanoTime() - began, Math::max);
         }
-        return took;
+        return CompletableFuture.allOf(comparison.suspects().entrySet().stream()
+                        .map(keys -> repairs.sendDifferences(
+                                rows.table().map(), keys.getKey(), List.copyOf(keys.getValue())))
+                        .toArray(CompletableFuture<?>[]::new))
+                // After a migration, the next check finds the same differences.
+                .handle((sent, migrating) -> migrating == null && comparison.leavesGaps())
+                .join();
     }
 
     @Override

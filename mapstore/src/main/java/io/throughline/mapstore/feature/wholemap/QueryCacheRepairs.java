@@ -184,17 +184,19 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
      * that. For each partition, a client then walks through all entries of each cache, and its listeners wait meanwhile (5.7.0,
      * {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
      */
-    CompletableFuture<?> repair(String map, Set<Integer> partitions, Set<Integer> stale) {
+    private void repair(String map, Set<Integer> partitions, Set<Integer> stale) {
         if (!calls.seesRows(map)) {
-            return CompletableFuture.runAsync(() -> forget(map, stale), thread).exceptionally(failure -> {
-                warn(map, failure);
-                stale.forEach(partition -> rowsChanged(map, partition, null));
-                return null;
-            });
+            var unused = CompletableFuture.runAsync(() -> forget(map, stale), thread)
+                    .exceptionally(failure -> {
+                        warn(map, failure);
+                        stale.forEach(partition -> rowsChanged(map, partition, null));
+                        return null;
+                    });
+            return;
         }
         Set<Integer> unfilled = ConcurrentHashMap.newKeySet();
         unfilled.addAll(partitions);
-        return all(partitions.stream().map(partition -> settled(new Place(map, partition))))
+        var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))
                 .thenRunAsync(
                         () -> calls.call(map, rows -> {
                             forget(map, stale);

@@ -19,6 +19,9 @@ final class ReplaceAllMarks {
     /** A client sends nothing again after its invocation timeout, which is two minutes by default. */
     static final Duration REMEMBERED = Duration.ofMinutes(3);
 
+    /** A call takes about 60 KB. Those that were used longest ago are forgotten first. */
+    private static final int MOST_CALLS = 200;
+
     /** No request has this id. */
     static final long NONE = Long.MIN_VALUE;
 
@@ -56,6 +59,8 @@ final class ReplaceAllMarks {
     /** @param earlier what {@link #takeEarlier} has returned on the request's member */
     synchronized boolean admit(Request request, long earlier) {
         Marks marks = marksOf(request);
+        // Otherwise a second copy that comes here would pass for a new call.
+        marks.answered.remove(request.partition());
         Map<Integer, Request> admitted = marks.admitted;
         if (earlier != NONE) {
             // A call goes through the partitions in order, so none of the new call's ids is below these bounds.
@@ -67,15 +72,13 @@ final class ReplaceAllMarks {
             return false;
         }
         admitted.put(request.partition(), request);
-        marks.answered.remove(
-                request.partition()); // Otherwise a second copy that comes here would pass for a new call.
         return true;
     }
 
     private Marks marksOf(Request request) {
         long now = System.nanoTime();
         Iterator<Marks> oldest = calls.values().iterator();
-        while (oldest.hasNext() && now - oldest.next().used > REMEMBERED.toNanos()) {
+        while (oldest.hasNext() && (now - oldest.next().used > REMEMBERED.toNanos() || calls.size() > MOST_CALLS)) {
             oldest.remove();
         }
         Marks marks = calls.computeIfAbsent(request.call(), first -> new Marks());

@@ -107,7 +107,7 @@ final class RepublishOperation extends LocalOperation {
                 boolean belongs = value != null
                         && filter.test(new LargeIntegers.CheckedEntry(
                                 key, value, serialization(), mapContainer.getExtractors()));
-                if (sent == null || (sent.keepsKeys() && sent.differs(key, value, () -> belongs))) {
+                if (sent == null || sent.differs(key, value, () -> belongs)) {
                     EntryEventType change =
                             sent == null || sent.has(key) ? EntryEventType.UPDATED : EntryEventType.ADDED;
                     send(cache, belongs ? change : EntryEventType.REMOVED, key, belongs ? value : null);

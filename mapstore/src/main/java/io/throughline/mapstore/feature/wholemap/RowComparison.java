@@ -20,25 +20,13 @@ import java.util.function.Predicate;
 final class RowComparison {
 
     /** One partition of one query cache. */
-    private static final class Part {
-        private final SentEntries sent;
-        private final Predicate<QueryableEntry> filter;
-        private final boolean populated;
-        private final boolean byKeys;
-        private long sumOfRows;
-
-        Part(SentEntries sent, Predicate<QueryableEntry> filter, boolean populated) {
-            this.sent = sent;
-            this.filter = filter;
-            this.populated = populated;
-            this.byKeys = sent.keepsKeys();
-        }
-    }
+    private record Part(SentEntries sent, Predicate<QueryableEntry> filter, boolean populated) {}
 
     private final StoredRows rows;
     private final Map<Integer, List<Part>> parts = new HashMap<>();
     private final Map<Integer, Set<Data>> suspects = new HashMap<>();
     private long freeBytes;
+    private boolean empties;
 
     /** @param mostBytes bounds the suspects' heap; the next scan finds the others */
     RowComparison(
@@ -61,10 +49,7 @@ final class RowComparison {
         Data value = row.getValueData();
         int partition = rows.context().getNodeEngine().getPartitionService().getPartitionId(key);
         for (Part part : parts.getOrDefault(partition, List.of())) {
-            if (!part.byKeys) {
-                part.sumOfRows += part.filter.test(row) ? part.sent.hashOf(key, value) : 0;
-            } else if (part.sent.differs(key, value, () -> part.filter.test(row))
-                    && (part.populated || part.sent.has(key))) {
+            if (part.sent.differs(key, value, () -> part.filter.test(row)) && (part.populated || part.sent.has(key))) {
                 suspect(partition, key);
             }
         }
@@ -86,16 +71,14 @@ final class RowComparison {
             part.sent.missedBy(scans).forEach(key -> suspect(partition, key));
             if (part.populated && !part.sent.isComplete()) {
                 suspects.putIfAbsent(partition, new HashSet<>());
+                empties = true;
             }
         }));
         return suspects;
     }
 
-    /** Returns the partitions that differ in keys that nobody can name, after the scan. */
-    Set<Integer> stalePartitions() {
-        Set<Integer> stale = new HashSet<>(parts.keySet());
-        stale.removeIf(partition -> parts.getOrDefault(partition, List.of()).stream()
-                .allMatch(part -> part.byKeys || part.sumOfRows == part.sent.sum()));
-        return stale;
+    /** Tells whether a query cache may lack entries even after the {@link #suspects} have been sent. */
+    boolean leavesGaps() {
+        return empties || freeBytes <= 0;
     }
 }

@@ -44,7 +44,6 @@ final class SentEntries implements InvocationHandler {
     private boolean complete;
     private boolean keepsKeys = true;
     private long bytes;
-    private long sum;
 
     private SentEntries(Accumulator<?> accumulator, boolean withValues) {
         this.accumulator = accumulator;
@@ -97,35 +96,22 @@ final class SentEntries implements InvocationHandler {
         complete = empty;
         keepsKeys = true;
         bytes = 0;
-        sum = 0;
     }
 
     synchronized void put(Data key, @Nullable Data value) {
-        long hash = hashOf(key, value);
-        sum += hash;
-        if (keepsKeys) {
-            Sent earlier = entries.put(key, new Sent(hash));
-            if (earlier == null) {
-                bytes += BYTES_AROUND_KEY + key.totalSize();
-            } else {
-                sum -= earlier.hash;
-            }
+        if (keepsKeys && entries.put(key, new Sent(hashOf(value))) == null) {
+            bytes += BYTES_AROUND_KEY + key.totalSize();
         }
     }
 
     private void remove(Data key) {
-        Sent earlier = entries.remove(key);
-        if (earlier != null) {
+        if (entries.remove(key) != null) {
             bytes -= BYTES_AROUND_KEY + key.totalSize();
-            sum -= earlier.hash;
-        } else if (!keepsKeys) {
-            sum++; // The entry's hash is unknown, so the sum must match no rows.
         }
     }
 
-    long hashOf(Data key, @Nullable Data value) {
-        long ofValue = withValues && value != null ? value.hash64() + value.getType() : 0;
-        return key.hash64() * (2 * ofValue + 1);
+    private static long hashOf(@Nullable Data value) {
+        return value == null ? 0 : value.hash64() + value.getType();
     }
 
     /**
@@ -135,9 +121,12 @@ final class SentEntries implements InvocationHandler {
      * @param matches whether the row belongs in the query cache
      */
     boolean differs(Data key, @Nullable Data value, BooleanSupplier matches) {
-        long hash = hashOf(key, value);
+        long hash = hashOf(value);
         boolean held;
         synchronized (this) {
+            if (!keepsKeys) {
+                return false;
+            }
             Sent sent = entries.get(key);
             held = sent != null;
             if (sent != null && value != null) {
@@ -166,7 +155,7 @@ final class SentEntries implements InvocationHandler {
                 .toList();
     }
 
-    /** Frees the heap. Until the partition is emptied, only the {@link #sum} tells whether it differs from its rows. */
+    /** Frees the heap. Until the partition is emptied, nothing {@link #differs}. */
     synchronized void dropKeys() {
         entries = new HashMap<>();
         keepsKeys = false;
@@ -176,8 +165,8 @@ final class SentEntries implements InvocationHandler {
     /** Returns what {@link #restore} takes on another member. */
     synchronized byte[] toBytes() {
         // The objects around a key take more room than its length and its hash.
-        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(1 + Long.BYTES + bytes));
-        out.put((byte) (keepsKeys ? 1 : 0)).putLong(sum);
+        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(1 + bytes));
+        out.put((byte) (keepsKeys ? 1 : 0));
         entries.forEach((key, sent) ->
                 out.putInt(key.totalSize()).put(key.toByteArray()).putLong(sent.hash));
         return Arrays.copyOf(out.array(), out.position());
@@ -187,7 +176,6 @@ final class SentEntries implements InvocationHandler {
         ByteBuffer in = ByteBuffer.wrap(ofEarlierOwner);
         reset(true);
         keepsKeys = in.get() == 1;
-        sum = in.getLong();
         while (in.hasRemaining()) {
             byte[] key = new byte[in.getInt()];
             long hash = in.get(key).getLong();
@@ -201,16 +189,7 @@ final class SentEntries implements InvocationHandler {
         return complete;
     }
 
-    synchronized boolean keepsKeys() {
-        return keepsKeys;
-    }
-
     synchronized long bytes() {
         return bytes;
-    }
-
-    /** Returns the sum of the entries' hashes. */
-    synchronized long sum() {
-        return sum;
     }
 }

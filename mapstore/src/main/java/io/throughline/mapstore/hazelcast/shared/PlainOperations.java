@@ -38,7 +38,7 @@ public final class PlainOperations implements DataSerializerHook {
         };
     }
 
-    /** Loads the entry first, because its answer and its event depend on whether there was one. */
+    /** Takes the steps of a {@code remove}, because its answer and its event depend on whether there was an entry. */
     private abstract static class Removal extends DeleteOperation {
 
         Removal() {}

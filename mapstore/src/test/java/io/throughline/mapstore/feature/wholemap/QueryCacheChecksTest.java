@@ -9,12 +9,10 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
-import com.hazelcast.map.impl.MapService;
 import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -175,26 +173,5 @@ class QueryCacheChecksTest {
 
         awaitEntries(cache, Map.of(keys.get(1), "new"));
         grid.awaitSafe();
-    }
-
-    @Test
-    void a_query_cache_whose_keys_do_not_fit_the_heap_still_follows_sql() {
-        IMap<String, String> map = client.getMap("app-large");
-        map.putAll(Map.of("gone", "in", "stays", "in"));
-        QueryCache<String, String> cache = map.getQueryCache("large", Predicates.alwaysTrue(), true);
-        await().until(() -> cache.size() == 2);
-        for (HazelcastInstance member : grid.members()) {
-            MapService maps = MemberInternals.of(member).engine().getService(MapService.SERVICE_NAME);
-            RepublishOperation.publishersOf("app-large", maps.getMapServiceContext())
-                    .forEach(publisher -> publisher
-                            .getAll()
-                            .keySet()
-                            .forEach(partition ->
-                                    SentEntries.follow(publisher, partition).dropKeys()));
-        }
-
-        onShards("DELETE FROM app.entries WHERE key = 'gone'");
-
-        awaitEntries(cache, Map.of("stays", "in"));
     }
 }
