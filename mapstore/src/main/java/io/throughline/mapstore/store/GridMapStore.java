@@ -436,7 +436,7 @@ public final class GridMapStore
                 return null;
             }
             if (e instanceof UnknownOutcomeException) {
-                map().evict(key);
+                map().evict(key, e);
             }
             throw refusals().answer(e);
         } finally {

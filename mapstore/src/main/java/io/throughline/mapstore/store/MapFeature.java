@@ -28,6 +28,10 @@ public interface MapFeature {
     /** Called when a queued write has an outcome, whichever that is. */
     default void storeEnded(PendingWrite write) {}
 
-    /** Called when a row may have changed, or may still change, although memory has not. The key is as the store takes it. */
-    default void outcomeUnknown(Object key, int partition) {}
+    /**
+     * Called when a row may have changed, or may still change, although memory has not. The key is as the store takes it.
+     *
+     * @param reported whether a resilient client will report that write, because the row has rejected its attempt
+     */
+    default void outcomeUnknown(Object key, int partition, boolean reported) {}
 }

@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.partition.Partition;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.attempt.OpenedAttempts;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
@@ -187,8 +188,17 @@ public final class MapWiring {
 
     /** Evicts an entry after a store with an unknown outcome. */
     public void evict(Object key) {
+        evict(key, false);
+    }
+
+    /** As {@link #evict(Object)}, after the store has failed in this way. */
+    public void evict(Object key, ThroughlineException failure) {
+        evict(key, failure.code() == ErrorCode.ATTEMPT_REPEATED || failure.code() == ErrorCode.ATTEMPT_OVERTAKEN);
+    }
+
+    private void evict(Object key, boolean reported) {
         int partition = partitionOf(key).getPartitionId();
-        features.forEach(feature -> feature.outcomeUnknown(key, partition));
+        features.forEach(feature -> feature.outcomeUnknown(key, partition, reported));
         evictions.evict(table().map(), key, partition);
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.core.EntryAdapter;
+import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.internal.serialization.impl.HeapData;
@@ -22,17 +24,21 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -210,6 +216,29 @@ class AttemptsTest {
         assertThatThrownBy(() -> kv.set("late", new AttemptEnvelope(new Attempt(now() - 1_000, 9), "v")))
                 .hasMessageContaining("[REFUSED ATTEMPT_OVERTAKEN]");
         assertThat(rows("key", "late")).isEmpty();
+    }
+
+    /** After any other unknown outcome, the owner publishes the row 6 s later. */
+    @Test
+    @Tag("slow")
+    void listeners_hear_nothing_of_a_repeated_attempt_because_its_client_reports_it() {
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        UUID listener = kv.addEntryListener(
+                new EntryAdapter<String, Object>() {
+                    @Override
+                    public void onEntryEvent(EntryEvent<String, Object> event) {
+                        heard.add(event.getValue());
+                    }
+                },
+                "heard",
+                true);
+        AttemptEnvelope envelope = envelope("once");
+        kv.set("heard", envelope);
+        assertThatThrownBy(() -> kv.set("heard", envelope)).hasMessageContaining("[UNKNOWN ATTEMPT_REPEATED]");
+
+        await().pollDelay(Duration.ofSeconds(8)).until(() -> !heard.isEmpty());
+        kv.removeEntryListener(listener);
+        assertThat(heard).containsExactly("once");
     }
 
     @Test

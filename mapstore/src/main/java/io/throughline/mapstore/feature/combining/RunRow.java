@@ -236,7 +236,8 @@ final class RunRow {
             isVoid = writes > 1 && concernsOnlyLastWrite(failed);
             failure = isVoid() ? null : failed;
             if (failure instanceof UnknownOutcomeException) {
-                evict();
+                evicted = true;
+                store.map().evict(sent.address().key().toObject(), failed);
             }
         } finally {
             store.ended(sent);

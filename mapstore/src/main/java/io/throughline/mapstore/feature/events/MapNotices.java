@@ -54,8 +54,8 @@ final class MapNotices implements MapFeature {
 
     /** Such a write gets no event, although it may take effect until its cutoff. */
     @Override
-    public void outcomeUnknown(Object key, int partition) {
-        if (MapListeners.hearWrites(engine, map.table().map())) {
+    public void outcomeUnknown(Object key, int partition, boolean reported) {
+        if (!reported && MapListeners.hearWrites(engine, map.table().map())) {
             RowChange correction = correction(engine.toData(Serialization.forHazelcast(key)), Kind.UNKNOWN);
             Duration cutoff = core.config().connections().socketTimeout().plusSeconds(1);
             later(new Doubt(correction, partition, cutoff), () -> true);

@@ -41,7 +41,7 @@ record KeptMap(Duration keepFor, IntFunction<String> shardOf, Map<String, TableL
 
     /** The feed skips the members' own batches, so it would not tell if this one still commits. */
     @Override
-    public void outcomeUnknown(Object key, int partition) {
+    public void outcomeUnknown(Object key, int partition, boolean reported) {
         leases.values().forEach(ofShard -> ofShard.doubt(partition));
     }
 }
