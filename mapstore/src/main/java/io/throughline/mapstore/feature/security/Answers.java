@@ -15,6 +15,9 @@ record Answers(NodeEngineImpl engine) {
     /** Hazelcast drops what it has not sent when a connection closes. */
     private static final long LAST_WORDS_MILLIS = 250;
 
+    /** A busy member may need longer to send, so it waits that long up to so many times. */
+    private static final int LAST_WORDS_WAITS = 20;
+
     /** Work for one of Hazelcast's client threads. */
     @FunctionalInterface
     interface Task extends MessageTask {
@@ -34,14 +37,23 @@ record Answers(NodeEngineImpl engine) {
     }
 
     /** Refuses a caller that has not logged in, and closes its connection. */
-    @SuppressWarnings("FutureReturnValueIgnored") // Closing does not throw.
     void turnAway(ClientMessage request, Connection connection, String reason) {
+        long answered = System.currentTimeMillis();
         fail(
                 request,
                 connection,
                 new AuthenticationException(new RefusedException(ErrorCode.ACCESS_DENIED, reason, null).getMessage()));
-        engine.getExecutionService()
-                .schedule(
-                        () -> connection.close("it has not logged in", null), LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS);
+        closeAfterWrite(connection, answered, LAST_WORDS_WAITS);
+    }
+
+    private void closeAfterWrite(Connection connection, long answered, int waits) {
+        Runnable close = () -> {
+            if (connection.lastWriteTimeMillis() < answered && waits > 1) {
+                closeAfterWrite(connection, answered, waits - 1);
+            } else {
+                connection.close("it has not logged in", null);
+            }
+        };
+        var unused = engine.getExecutionService().schedule(close, LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS);
     }
 }
