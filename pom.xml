@@ -45,51 +45,49 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
     <hazelcast.version>5.7.0</hazelcast.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <hikari.version>7.1.0</hikari.version>
-    <flyway.version>13.12.0</flyway.version>
-    <jackson.version>2.23.0</jackson.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <flyway.version>13.15.0</flyway.version>
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <jcache.version>1.1.1</jcache.version>
     <uplot.version>1.6.30</uplot.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <caffeine.version>3.2.4</caffeine.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <xz.version>1.12</xz.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <xz.version>1.13</xz.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <!-- Each platform has the newest build that could be resolved for it. The first is for Linux, on both processors. -->
+    <!-- The data folders of ./grid up are those of PostgreSQL 18. Each system has its newest build of that version. -->
     <postgres-binaries.version>18.7.0</postgres-binaries.version>
-    <postgres-binaries.darwin-amd64.version>18.6.0</postgres-binaries.darwin-amd64.version>
-    <postgres-binaries.darwin-arm64v8.version>18.4.0</postgres-binaries.darwin-arm64v8.version>
+    <postgres-binaries.darwin.version>18.6.0</postgres-binaries.darwin.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <json-schema-validator.version>2.0.0</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
-    <!-- The newest Error Prone that runs on a JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <!-- Without it every CompletableFuture callback gets a thread of its own on two cores. -->
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <surefire.jvm>${jvm.forkjoin} -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
+    <surefire.jvm>${jvm.forkjoin} --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
     <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
     <tests.timeout>15 m</tests.timeout>
@@ -146,7 +144,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version><scope>test</scope></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version><scope>test</scope></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version><scope>test</scope></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><version>${testcontainers.version}</version><scope>test</scope></dependency>
     </dependencies>
@@ -159,7 +157,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId></dependency>
   </dependencies>
 
   <build>
@@ -171,7 +169,7 @@
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version><configuration><skip>${module.internal}</skip></configuration></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version><configuration><skip>${module.internal}</skip></configuration></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version></plugin>
         <!-- What the bundles and the -all jar have in common. -->
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -216,7 +214,7 @@
           </configuration>
         </plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -231,15 +229,15 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version><message>Throughline needs a JDK 17 or newer.</message></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version><message>Throughline needs a JDK 25 or newer.</message></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -287,7 +285,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
@@ -298,7 +296,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${surefire.jvm}</argLine>
           <forkCount>${tests.forks}</forkCount>
@@ -400,8 +398,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <!-- The newest that runs on Maven 3.8. -->
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>repository</id>
@@ -448,7 +445,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>
@@ -477,6 +474,7 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.throughline -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>

@@ -10,8 +10,7 @@ prepare_one_build() {
     # Maven leaves an unchanged jar as old as it is, and ./grid would then build again.
     rm -rf "$extension" ./{*,*/*}/target/{classes,test-classes,surefire-reports,*.jar}
     mkdir -p "$extension/META-INF/sisu"
-    # Maven 3.8 ignores an extension with newer class files in silence.
-    javac --release 11 -proc:none -cp "$home/lib/*" -d "$extension" .ci/BuildOnce.java
+    javac -proc:none -cp "$home/lib/*" -d "$extension" .ci/BuildOnce.java
     echo BuildOnce > "$extension/META-INF/sisu/javax.inject.Named"
     maven+=("-Dmaven.ext.class.path=$extension" "-Dbuild.record=$extension/record.xml")
 }

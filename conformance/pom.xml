@@ -15,7 +15,7 @@
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
     <!-- This jar registers services and serializers in every member of the JVM, so no other module may have it. -->
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>33.7.2-jre</version><scope>test</scope></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>33.8.0-jre</version><scope>test</scope></dependency>
     <!-- What both suites use. -->
     <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
     <!-- This only makes the suites run after the other tests of faults. They keep the cores busy, which would stretch those tests' stalls. -->

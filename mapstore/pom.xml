@@ -15,8 +15,8 @@
     <bundle.contents>io.throughline:grid-core,org.postgresql,com.zaxxer,com.github.ben-manes.caffeine,com.fasterxml.jackson.core,com.fasterxml.jackson.dataformat,org.yaml,org.flywaydb</bundle.contents>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
     <tests.forks>4</tests.forks>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
-    <asm.version>9.10.1</asm.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <asm.version>9.11.1</asm.version>
   </properties>
 
   <dependencies>

@@ -19,7 +19,7 @@
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <!-- For sabotage, in tests only. -->
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.10.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>

@@ -12,6 +12,7 @@
   <description>Apache Ignite as a peer of ./grid bench. bench-peers puts it where that looks for it.</description>
 
   <properties>
+    <!-- The newest of version 2 of which all parts could be had. -->
     <ignite.version>2.18.0</ignite.version>
   </properties>
 

@@ -14,12 +14,12 @@
   <properties>
     <module.internal>false</module.internal>
     <boot-3.version>3.5.16</boot-3.version>
-    <boot-4.version>4.2.0</boot-4.version>
+    <boot-4.version>4.2.1</boot-4.version>
     <!-- Those that these versions of Boot choose. -->
     <spring-6.version>6.2.19</spring-6.version>
-    <spring-7.version>7.1.0</spring-7.version>
-    <kotlin.version>2.4.21</kotlin.version>
-    <reactor.version>3.9.0</reactor.version>
+    <spring-7.version>7.1.1</spring-7.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <reactor.version>3.9.1</reactor.version>
     <!-- An old line with long-term support. The spares meet the application's own parts of Jackson, which may be newer but hardly older. -->
     <spare-jackson.version>2.18.13</spare-jackson.version>
   </properties>

@@ -37,9 +37,9 @@
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-hazelcast</artifactId><version>8.17.0</version><scope>test</scope></dependency>
     <dependency><groupId>javax.cache</groupId><artifactId>cache-api</artifactId><version>${jcache.version}</version><scope>test</scope></dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-hazelcast4</artifactId><version>4.36.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.mybatis</groupId><artifactId>mybatis</artifactId><version>3.5.19</version><scope>test</scope></dependency>
+    <dependency><groupId>org.mybatis</groupId><artifactId>mybatis</artifactId><version>3.6.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.mybatis.caches</groupId><artifactId>mybatis-hazelcast</artifactId><version>1.3.1</version><scope>test</scope></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><version>5.2.3</version><scope>test</scope></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><version>5.2.5</version><scope>test</scope></dependency>
     <dependency>
       <groupId>com.hazelcast</groupId><artifactId>hazelcast-sql</artifactId><version>${hazelcast.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -108,7 +108,7 @@ spec:
             - -XX:+AlwaysActAsServerClassMachine
             - -XX:+ExitOnOutOfMemoryError
             - -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
-            - -Dsun.misc.unsafe.memory.access=allow
+            - --sun-misc-unsafe-memory-access=allow
             # A name that isn't known yet is asked for again at once.
             - -Dsun.net.inetaddr.negative.ttl=0
             - -jar

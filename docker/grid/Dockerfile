@@ -5,7 +5,11 @@ ARG JARS=compiled
 
 FROM ${BASE_IMAGE} AS jars-compiled
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends maven openjdk-21-jdk-headless
+    && apt-get install -y --no-install-recommends ca-certificates openjdk-25-jdk-headless
+# Debian's Maven is too old.
+ADD --checksum=sha256:b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1 \
+    https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz /tmp/maven.tar.gz
+RUN tar -xzf /tmp/maven.tar.gz -C /usr/local --strip-components=1
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
@@ -24,7 +28,7 @@ FROM jars-${JARS} AS jars
 
 FROM ${BASE_IMAGE} AS java
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-21-jre-headless tini \
+    && apt-get install -y --no-install-recommends openjdk-25-jre-headless tini \
     && rm -rf /var/lib/apt/lists/* /var/cache/* /var/log/* \
     && groupadd --system --gid 904 throughline \
     && useradd --system --uid 904 --gid 904 --home-dir / --no-create-home --shell /usr/sbin/nologin throughline \

@@ -11,7 +11,7 @@
 
   <properties>
     <main.class>io.throughline.examples.boot.NotesApplication</main.class>
-    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencyManagement>
@@ -23,7 +23,7 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><version>${spring-boot.version}</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring-boot.version}</version></dependency>
   </dependencies>
 

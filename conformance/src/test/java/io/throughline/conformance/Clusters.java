@@ -34,7 +34,7 @@ final class Clusters implements AutoCloseable {
         @Override
         public Clusters resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(Clusters.class))
-                    .getOrComputeIfAbsent(Clusters.class, type -> new Clusters(), Clusters.class);
+                    .computeIfAbsent(Clusters.class, type -> new Clusters(), Clusters.class);
         }
     }
 

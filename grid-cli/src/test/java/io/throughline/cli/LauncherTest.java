@@ -53,7 +53,7 @@ class LauncherTest {
 
         assertThat(result.out())
                 .contains("-Djava.util.concurrent.ForkJoinPool.common.parallelism=4")
-                .contains("-Dsun.misc.unsafe.memory.access=allow")
+                .contains("--sun-misc-unsafe-memory-access=allow")
                 .contains("-XX:TieredStopAtLevel=1")
                 .contains("GridMain put kv a b c");
     }
@@ -67,18 +67,18 @@ class LauncherTest {
         Result result = launcher.run(Map.of("JAVA_HOME", "", "PATH", bin.toString()), "status")
                 .expect(ExitCode.FAILED);
 
-        assertThat(result.err()).contains("JDK 17");
+        assertThat(result.err()).contains("JDK 25");
     }
 
     @Test
     void an_old_java_is_named_before_anything_is_built() throws IOException {
         Launcher launcher = Launcher.bare(home);
-        Path bin = launcher.program("java", "echo '    java.specification.version = 11' >&2");
+        Path bin = launcher.program("java", "echo '    java.specification.version = 24' >&2");
 
         Result result = launcher.run(Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin"), "status")
                 .expect(ExitCode.FAILED);
 
-        assertThat(result.err()).contains("is Java 11").contains("JDK 17");
+        assertThat(result.err()).contains("is Java 24").contains("JDK 25");
     }
 
     @Test

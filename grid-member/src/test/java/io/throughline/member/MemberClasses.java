@@ -68,11 +68,12 @@ final class MemberClasses {
                 : member.jvmOption("-XX:+RecordDynamicDumpInfo"); // it may be the one whose classes are archived
     }
 
-    /** For all that start after this one. On JDK 25.0.3, a JVM that runs on after a dump can crash when it links a lambda. */
+    static boolean areArchived() {
+        return Files.exists(ARCHIVE);
+    }
+
+    /** For all that start after this one. It is killed, because on JDK 25.0.3 it could crash when it next links a lambda. */
     static void archive(MemberProcess first) {
-        if (Files.exists(ARCHIVE) || Runtime.version().feature() > 17) {
-            return;
-        }
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Path said = inFolder("jcmd.out");
         try {
@@ -81,6 +82,7 @@ final class MemberClasses {
                     .redirectOutput(said.toFile())
                     .start()
                     .waitFor();
+            first.kill();
             if (!Files.exists(ARCHIVE)) {
                 throw new IllegalStateException("no archive of " + first + "'s classes: " + Files.readString(said));
             }

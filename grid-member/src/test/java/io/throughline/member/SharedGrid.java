@@ -75,7 +75,7 @@ public final class SharedGrid implements AutoCloseable {
         private static SharedGrid of(ExtensionContext context) {
             // The session's and not the root's: where classes run in several JVMs, each class has a root of its own.
             return context.getStore(StoreScope.LAUNCHER_SESSION, NAMESPACE)
-                    .getOrComputeIfAbsent(SharedGrid.class, type -> SharedGrid.start(), SharedGrid.class);
+                    .computeIfAbsent(SharedGrid.class, type -> SharedGrid.start(), SharedGrid.class);
         }
     }
 
@@ -105,13 +105,17 @@ public final class SharedGrid implements AutoCloseable {
                     LocalShards.start(LocalShardsConfig.in(folder.path().resolve("postgres")));
             started.add(0, shards);
             folder.writeConfig(shards);
+            if (!MemberClasses.areArchived()) {
+                try (MemberProcess first = folder.member(1).start()) {
+                    MemberClasses.archive(first.awaitJoined(READY_WITHIN));
+                }
+            }
             List<MemberProcess> members = new ArrayList<>();
             for (int number = 1; number <= MEMBERS; number++) {
                 members.add(folder.member(number).start());
                 started.add(0, members.get(number - 1));
                 if (number == 1) {
                     members.get(0).awaitJoined(READY_WITHIN);
-                    MemberClasses.archive(members.get(0));
                     folder.endMigrations(folder.configDirectory());
                 }
             }

@@ -20,7 +20,7 @@ public final class SharedShards implements ParameterResolver {
     public LocalShards resolveParameter(ParameterContext parameter, ExtensionContext context) {
         // The session's and not the root's: where classes run in several JVMs, each class has a root of its own.
         return context.getStore(StoreScope.LAUNCHER_SESSION, SPACE)
-                .getOrComputeIfAbsent(Started.class, key -> new Started(), Started.class)
+                .computeIfAbsent(Started.class, key -> new Started(), Started.class)
                 .shards;
     }
 

@@ -71,7 +71,7 @@ final class SharedGrid implements BeforeAllCallback, ParameterResolver {
     private static LocalGrid grid(ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(Started.class, key -> Started.now(), Started.class)
+                .computeIfAbsent(Started.class, key -> Started.now(), Started.class)
                 .grid();
     }
 

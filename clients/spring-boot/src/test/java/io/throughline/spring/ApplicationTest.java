@@ -222,7 +222,7 @@ class ApplicationTest {
         int monitors = cache.get(
                 "monitors",
                 () -> ManagementFactory.getThreadMXBean()
-                        .getThreadInfo(new long[] {Thread.currentThread().getId()}, true, false)[0]
+                        .getThreadInfo(new long[] {Thread.currentThread().threadId()}, true, false)[0]
                         .getLockedMonitors()
                         .length);
 

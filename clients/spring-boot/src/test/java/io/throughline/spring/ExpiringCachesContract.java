@@ -9,7 +9,16 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.HazelcastInstance;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -64,6 +73,33 @@ abstract class ExpiringCachesContract {
         assertThat(grid.one("""
                         SELECT string_agg(coalesce(round(extract(epoch FROM expires_at - written_at) / 60)::text, 'never'), ' ')
                         FROM codes.entries WHERE map = ?""", name).split(" ")).containsExactly(minutes, minutes, minutes, minutes);
+    }
+
+    @Test
+    void methods_that_block_after_a_miss_do_not_wait_for_each_other() {
+        int methods = 2 * ForkJoinPool.getCommonPoolParallelism();
+        CountDownLatch running = new CountDownLatch(methods);
+        Supplier<CompletableFuture<Boolean>> method = () -> {
+            running.countDown();
+            try {
+                return completedFuture(running.await(10, TimeUnit.SECONDS));
+            } catch (InterruptedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        };
+
+        // Each caller has a thread, because it runs the method itself if the miss is known at once.
+        try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<Boolean>> metAllOthers = IntStream.range(0, methods)
+                    .mapToObj(key -> CompletableFuture.supplyAsync(
+                            () -> cache("codes-blocking")
+                                    .retrieve("key " + key, method)
+                                    .join(),
+                            callers))
+                    .toList();
+
+            assertThat(metAllOthers).map(CompletableFuture::join).containsOnly(true);
+        }
     }
 
     @Test

@@ -59,9 +59,9 @@ class SpringApplicationsIT {
             value = {
                 "3.4.13 web,flyway-10",
                 "3.5.16 web,flyway-10",
-                "4.2.0 web,flyway-10,boot-4",
+                "4.2.1 web,flyway-10,boot-4",
                 "3.2.12 databind",
-                "4.2.0 !web"
+                "4.2.1 !web"
             })
     void another_boot_keeps_its_libraries_and_its_behaviour(String boot, String profiles) throws Exception {
         addStarter(boot, profiles);

@@ -35,7 +35,7 @@ final class ComposeGrid implements AutoCloseable {
         @Override
         public void beforeAll(ExtensionContext context) {
             store(context)
-                    .getOrComputeIfAbsent(Engine.class, type -> Engine.find(), Engine.class)
+                    .computeIfAbsent(Engine.class, type -> Engine.find(), Engine.class)
                     .need();
         }
 
@@ -46,7 +46,7 @@ final class ComposeGrid implements AutoCloseable {
 
         @Override
         public ComposeGrid resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return store(context).getOrComputeIfAbsent(ComposeGrid.class, type -> start(), ComposeGrid.class);
+            return store(context).computeIfAbsent(ComposeGrid.class, type -> start(), ComposeGrid.class);
         }
 
         private static Store store(ExtensionContext context) {

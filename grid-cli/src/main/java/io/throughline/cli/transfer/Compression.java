@@ -73,7 +73,7 @@ public final class Compression {
 
     /**
      * Uses Commons Compress, because the JDK's GZIPInputStream ends without an error when the header of a later member is
-     * damaged, and in Java 17 also when a pipe has not delivered that header yet.
+     * damaged.
      */
     private static final class Gunzipped extends InputStream {
 

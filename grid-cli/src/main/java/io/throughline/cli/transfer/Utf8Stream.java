@@ -56,7 +56,7 @@ public final class Utf8Stream {
     }
 
     private static InputStream converted(InputStream in, Charset charset) throws IOException {
-        CharsetDecoder decoder = new StateKeepingDecoder(charset.newDecoder())
+        CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
                 .onUnmappableCharacter(CodingErrorAction.REPLACE)
                 .replaceWith(HALF_A_PAIR);
@@ -64,25 +64,6 @@ public final class Utf8Stream {
                 .setReader(new InputStreamReader(in, decoder))
                 .setCharsetEncoder(new FlawKeepingEncoder().onMalformedInput(CodingErrorAction.REPLACE))
                 .get();
-    }
-
-    /**
-     * Java 17's reader resets its decoder before it decodes an incomplete last character. In an encoding with a state, such as a byte
-     * order, those bytes would become another character. This decoder does not pass the reset on.
-     */
-    private static final class StateKeepingDecoder extends CharsetDecoder {
-
-        private final CharsetDecoder own;
-
-        StateKeepingDecoder(CharsetDecoder own) {
-            super(own.charset(), own.averageCharsPerByte(), own.maxCharsPerByte());
-            this.own = own;
-        }
-
-        @Override
-        protected CoderResult decodeLoop(ByteBuffer bytes, CharBuffer text) {
-            return own.decode(bytes, text, false);
-        }
     }
 
     /** Writes {@link #NEVER_IN_UTF_8} for half of a surrogate pair. The JDK's own encoder accepts only valid text as a replacement. */

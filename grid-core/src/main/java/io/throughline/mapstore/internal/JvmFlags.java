@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class JvmFlags {
 
     /**
-     * On two cores the common pool has one thread, and then CompletableFuture starts a new thread for each callback: 2,700
+     * On two cores the common pool has one thread, and then Hazelcast starts a new thread for each callback: 2,700
      * instead of 40,000 puts a second into a map without a store. Every JVM that talks to the grid should have this.
      */
     public static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4";
@@ -28,11 +28,8 @@ public final class JvmFlags {
             "--add-opens=java.management/sun.management=ALL-UNNAMED",
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
-    /**
-     * Hazelcast uses sun.misc.Unsafe, of which Java warns since version 24. The option --sun-misc-unsafe-memory-access sets this
-     * property, but older versions refuse to start with the option.
-     */
-    private static final String ALLOW_UNSAFE = "-Dsun.misc.unsafe.memory.access=allow";
+    /** Hazelcast uses sun.misc.Unsafe, of which Java would warn. */
+    private static final String ALLOW_UNSAFE = "--sun-misc-unsafe-memory-access=allow";
 
     private static final String END_WHEN_FULL = "-XX:+ExitOnOutOfMemoryError";
 

@@ -4,6 +4,7 @@ import com.hazelcast.core.Hazelcast;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
@@ -81,7 +82,7 @@ final class MemberJarsLoader extends URLClassLoader {
         Predicate<String> hidden = hook -> hides(hook) || withheld.contains(name + " " + hook);
         List<URL> files = new ArrayList<>();
         for (URL file : Collections.list(super.findResources(name))) {
-            files.add(new URL(null, file.toExternalForm(), new VisibleServices(file, hidden)));
+            files.add(URL.of(URI.create(file.toExternalForm()), new VisibleServices(file, hidden)));
         }
         return Collections.enumeration(files);
     }

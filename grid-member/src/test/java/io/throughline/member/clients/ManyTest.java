@@ -89,8 +89,10 @@ class ManyTest {
         }
     }
 
-    /** Commits take longer than all else, as on a disk, so that it doesn't matter how fast the machine and its neighbours are. */
-    /** A set is gathered, and needs no thread. A set with a max-idle time takes Hazelcast's steps. */
+    /**
+     * Commits take longer than all else, as on a disk, so that it doesn't matter how fast the machine and its neighbours are. A set is
+     * gathered, and needs no thread. A set with a max-idle time takes Hazelcast's steps.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void sixty_four_callers_share_commits_with_a_mean_batch_above_four_and_threads(boolean inSteps) {

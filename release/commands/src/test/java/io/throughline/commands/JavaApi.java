@@ -84,7 +84,7 @@ final class JavaApi {
         Stream<String> fields = Arrays.stream(type.getFields())
                 .map(field -> field.toGenericString().replace(type.getTypeName() + ".", ""));
         return Stream.of(
-                        // Newer JDKs print "sealed", and JDK 17 does not.
+                        // The lists of earlier releases do not say which types are sealed.
                         Stream.of(type.toGenericString().replace(" sealed ", " ")),
                         supertypes,
                         Arrays.stream(type.getConstructors()).map(Constructor::toGenericString),

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -96,17 +95,13 @@ final class Register {
         }
     }
 
-    /**
-     * The stage completes on the common pool, so that its callbacks may wait for this object. Given that pool itself, Java 17 would start
-     * a thread for each task on two cores.
-     */
-    @SuppressWarnings("UnnecessaryMethodReference")
+    /** The stage completes on the common pool, so that its callbacks may wait for this object. */
     <R> CompletionStage<R> changeAsync(Function<String, Change<R>> function) {
         Call<R> call = new Call<>(function, new CompletableFuture<>());
         if (enqueue(call)) {
             caller.workers().execute(this::runBatches);
         }
-        return call.answer().whenCompleteAsync((result, failure) -> {}, ForkJoinPool.commonPool()::execute);
+        return call.answer().whenCompleteAsync((result, failure) -> {});
     }
 
     private void runBatches() {

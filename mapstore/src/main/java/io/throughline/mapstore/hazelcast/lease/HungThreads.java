@@ -117,7 +117,7 @@ final class HungThreads {
         /** The processor time is below zero if the JVM does not measure it. */
         private boolean isBlocked(Thread busy) {
             long before = processorNanos;
-            processorNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(busy.getId());
+            processorNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(busy.threadId());
             if (processorNanos < 0 || processorNanos != before) {
                 return false;
             }

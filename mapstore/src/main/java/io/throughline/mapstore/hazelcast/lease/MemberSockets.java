@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberSockets {
 
     /**
-     * JDK 17 closes a socket only when each of its selectors wakes, and an idle one sleeps for 5 s (Hazelcast 5.7.0, {@code NioThread}). A
+     * Java closes a socket only when each of its selectors wakes, and an idle one sleeps for 5 s (Hazelcast 5.7.0, {@code NioThread}). A
      * channel keeps its listeners in a set, so it can be given this one repeatedly.
      */
     private static final ChannelCloseListener WAKE_SELECTORS = channel -> {
