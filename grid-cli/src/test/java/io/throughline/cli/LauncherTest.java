@@ -104,7 +104,7 @@ class LauncherTest {
                 mkdir -p release/commands/target/lib && echo jar > release/commands/target/lib/a.jar
                 echo built >> builds""");
         launcher.program(
-                "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 17' >&2; exit 0");
+                "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 25' >&2; exit 0");
         launcher.program("javac", "exit 0");
         Map<String, String> environment = Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin");
 
@@ -123,7 +123,7 @@ class LauncherTest {
         Launcher launcher = Launcher.bare(home);
         Path bin = launcher.program("mvn", "echo built >> builds");
         launcher.program(
-                "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 17' >&2; exit 0");
+                "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 25' >&2; exit 0");
         launcher.program("javac", "exit 0");
         Map<String, String> environment = Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin");
         Path jar = file("local-postgres/target/local-postgres-0.7.0-SNAPSHOT.jar", "jar");

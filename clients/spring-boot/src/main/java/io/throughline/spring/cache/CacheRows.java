@@ -72,7 +72,7 @@ final class CacheRows {
     CompletableFuture<@Nullable ValueWrapper> readAsync(Object key, Caller caller) {
         // On a thread of its own, as the method may run in what follows, and the map's threads must not block.
         CompletableFuture<Reading<Object>> reading = checked.getAsync(key).toCompletableFuture();
-        return reading.handleAsync((done, failure) -> found(reading::join, caller));
+        return reading.handleAsync((done, failure) -> found(reading::join, caller), Thread::startVirtualThread);
     }
 
     private @Nullable ValueWrapper found(Supplier<Reading<Object>> reading, Caller caller) {
