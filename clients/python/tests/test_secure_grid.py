@@ -33,7 +33,7 @@ from throughline.login import Login, reaches_members
 pytestmark = pytest.mark.gate
 
 DENIED = "[REFUSED ACCESS_DENIED]"
-NODE_CLIENT = "hazelcast-client@5.6.0"
+NODE_CLIENT = "hazelcast-client@5.7.0"
 
 
 @pytest.fixture(scope="module")
