@@ -39,7 +39,7 @@ class Module:
     # The bytes of its tests stand in for its duration.
     size: int
 
-    def shuns(self, other: "Module") -> bool:
+    def shuns(self, other: Module) -> bool:
         return any(fnmatch(other.folder, pattern) for pattern in self.apart)
 
 

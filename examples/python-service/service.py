@@ -12,7 +12,7 @@ import signal
 import threading
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any, Optional
+from typing import Any
 from urllib.parse import unquote
 
 import throughline
@@ -23,7 +23,7 @@ PATH = "/notes/"
 class Notes(ThreadingHTTPServer):
     daemon_threads = False  # so that closing it waits for requests under way
 
-    def __init__(self, port: int, kv: "throughline.ResilientMap[str]"):
+    def __init__(self, port: int, kv: throughline.ResilientMap[str]):
         super().__init__(("127.0.0.1", port), NotesHandler)
         self.kv = kv
 
@@ -55,7 +55,7 @@ class NotesHandler(BaseHTTPRequestHandler):
         except UnicodeDecodeError:
             self._send(HTTPStatus.BAD_REQUEST, "a note is UTF-8")
 
-    def _found(self, reading: "throughline.Reading[str]") -> None:
+    def _found(self, reading: throughline.Reading[str]) -> None:
         if reading.value is None:
             self._send(HTTPStatus.NOT_FOUND)
         else:
@@ -64,7 +64,7 @@ class NotesHandler(BaseHTTPRequestHandler):
     def _done(self, served_by: throughline.ServedBy) -> None:
         self._send(HTTPStatus.OK, "", served_by)
 
-    def _send(self, status: HTTPStatus, text: str = "", served_by: Optional[throughline.ServedBy] = None) -> None:
+    def _send(self, status: HTTPStatus, text: str = "", served_by: throughline.ServedBy | None = None) -> None:
         body = text.encode()
         self.send_response(status)
         self.send_header("Content-Type", "text/plain; charset=utf-8")

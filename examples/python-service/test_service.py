@@ -8,9 +8,9 @@ import time
 import urllib.error
 import urllib.request
 import uuid
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Iterator
 
 import pytest
 
@@ -28,12 +28,12 @@ class Answer:
 
 
 class Service:
-    def __init__(self, process: "subprocess.Popen[str]"):
+    def __init__(self, process: subprocess.Popen[str]):
         assert process.stdout is not None
         self.process = process
         self.url = process.stdout.readline().strip().rpartition(" ")[2]
 
-    def send(self, method: str, path: str, body: "bytes | None" = None) -> Answer:
+    def send(self, method: str, path: str, body: bytes | None = None) -> Answer:
         request = urllib.request.Request(self.url + path, data=body, method=method)
         try:
             with urllib.request.urlopen(request, timeout=30) as response:

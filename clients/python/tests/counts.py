@@ -2,8 +2,9 @@
 
 import re
 import urllib.request
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Callable
+from typing import Any
 
 from patience import PATIENCE
 
@@ -15,7 +16,7 @@ class Traffic:
     stores: int
     loads: int
 
-    def since(self, earlier: "Traffic") -> "Traffic":
+    def since(self, earlier: Traffic) -> Traffic:
         return Traffic(self.stores - earlier.stores, self.loads - earlier.loads)
 
 

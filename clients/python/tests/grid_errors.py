@@ -23,7 +23,7 @@ class GridError:
     story: str
 
     @staticmethod
-    def read(error: HazelcastError) -> "GridError":
+    def read(error: HazelcastError) -> GridError:
         found = _MESSAGE.search(str(error))
         assert found, f"no code of the grid in: {error}"
         said = found.groupdict()

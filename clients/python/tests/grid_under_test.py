@@ -5,10 +5,10 @@ import os
 import signal
 import subprocess
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Iterator
 
 import psycopg
 from hazelcast import HazelcastClient
@@ -27,7 +27,7 @@ class GridUnderTest:
     password: str
 
     @staticmethod
-    def of(directory: Path) -> "GridUnderTest":
+    def of(directory: Path) -> GridUnderTest:
         status = _status(directory)
         return GridUnderTest(
             directory=directory,

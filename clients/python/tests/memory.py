@@ -1,7 +1,8 @@
 """What a map holds in memory. A query asks that alone, so looking doesn't refill."""
 
 import time
-from typing import Any, Callable, TypeVar
+from collections.abc import Callable
+from typing import Any
 
 import pytest
 from hazelcast.predicate import sql
@@ -9,8 +10,6 @@ from hazelcast.proxy.map import BlockingMap
 
 TTL_SECONDS = 5
 TRIES = 5
-
-T = TypeVar("T")
 
 
 def copies_of(map: BlockingMap, key: str) -> list[Any]:
@@ -26,7 +25,7 @@ def may_have_expired(since: float) -> bool:
     return time.monotonic() - since >= TTL_SECONDS - 1
 
 
-def within_ttl(steps: Callable[[], T]) -> T:
+def within_ttl[T](steps: Callable[[], T]) -> T:
     """Returns the result of steps that need their copies to stay in memory. They are repeated if they took too long for that."""
     for _ in range(TRIES):
         began = time.monotonic()

@@ -1,10 +1,11 @@
 """The shards as SQL shows them."""
 
 from collections import defaultdict
+from collections.abc import Iterable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Any, Iterable
+from typing import Any, Self
 
 import psycopg
 from hazelcast.core import HazelcastJsonValue
@@ -36,7 +37,7 @@ class Shards:
         self._partitions = partitions
         self._owners = _owners(next(iter(primaries.values())))
 
-    def __enter__(self) -> "Shards":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

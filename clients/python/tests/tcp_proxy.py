@@ -5,6 +5,7 @@ import socket
 import threading
 
 from patience import PATIENCE
+from typing import Self
 
 # The message that ends a round trip in PostgreSQL's protocol.
 _SYNC = b"S\0\0\0\4"
@@ -38,7 +39,7 @@ class TcpProxy:
         host, port = server.rsplit(":", 1)
         self._server = (host, int(port))
 
-    def __enter__(self) -> "TcpProxy":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -29,7 +29,7 @@ def test_other_tasks_go_on_while_many_operations_begin(resilient: ResilientGrid,
     assert asyncio.run(both())
 
 
-def waiter_of(wakeups: Wakeups, operation: "Future[str]") -> "asyncio.Future[str]":
+def waiter_of(wakeups: Wakeups, operation: Future[str]) -> asyncio.Future[str]:
     waiter = asyncio.get_running_loop().create_future()
     wakeups.pass_on(operation, waiter)
     return waiter

@@ -1,7 +1,5 @@
 """Java, Python and PostgreSQL agree on the one spelling of a key of several columns. KeySpellings.java is Java's side."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

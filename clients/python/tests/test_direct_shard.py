@@ -2,10 +2,10 @@
 
 import itertools
 import time
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from contextlib import closing
 from dataclasses import dataclass, replace
-from typing import Callable, Iterator
 from unittest.mock import Mock, patch
 
 import psycopg
@@ -38,15 +38,15 @@ class Row:
     shard: DirectShard
     settings: Settings
     partition: int
-    ids: "Iterator[int]"
+    ids: Iterator[int]
 
-    def write(self, kind: Kind, value: "str | None", expected: "str | None" = None) -> DirectWrite:
+    def write(self, kind: Kind, value: str | None, expected: str | None = None) -> DirectWrite:
         operation = Operation(Verb.PUT, "kv", self.key, self.partition, SHARD)
         return DirectWrite(
             kind, operation, self.settings.maps["kv"], value, expected, next(self.ids) + kind.conditional
         )
 
-    def send(self, write: DirectWrite, attempt: "SentAttempt | None" = None) -> DirectOutcome:
+    def send(self, write: DirectWrite, attempt: SentAttempt | None = None) -> DirectOutcome:
         return self.shard.write(write, attempt, Sending(), self.shard.patience(write.operation))
 
     def put(self, value: str) -> DirectOutcome:
@@ -56,7 +56,7 @@ class Row:
         return read_together(self, self.key)[0].result()
 
 
-def read_together(row: Row, *keys: str) -> "list[Future[object]]":
+def read_together(row: Row, *keys: str) -> list[Future[object]]:
     """All wait already when the first has its turn."""
     kv, shard = row.settings.maps["kv"], row.shard
     columns = [Future() for _ in keys]
@@ -108,7 +108,7 @@ def from_standbys(settings: Settings, row: Row) -> Iterator[Row]:
     shard.close()
 
 
-def answers_of_standby(shard: DirectShard, map: MapSettings, *keys: str) -> "dict[str, object] | None":
+def answers_of_standby(shard: DirectShard, map: MapSettings, *keys: str) -> dict[str, object] | None:
     """None where the primary has to be read."""
     with shard._pool.connection() as primary:
         return shard.standbys.read(primary, map, list(keys))
@@ -152,7 +152,7 @@ def test_what_a_standby_lacks_is_read_on_the_primary(settings: Settings):
 
 
 @pytest.mark.parametrize("map, value", [("documents", '{ "a" :1}'), ("blobs", b"\0x")])
-def test_standbys_answer_in_every_format(from_standbys: Row, grid: GridUnderTest, map: str, value: "str | bytes"):
+def test_standbys_answer_in_every_format(from_standbys: Row, grid: GridUnderTest, map: str, value: str | bytes):
     key = fresh_key()
     with grid.connect(SHARD) as connection:
         insert = sql.SQL("INSERT INTO {} (key, partition, value, written_at) VALUES (%s, 2, %s, now())")
@@ -370,7 +370,7 @@ def fall_back(row: Row) -> DirectOutcome:
     return row.send(write, SentAttempt(Attempt(now + 250, write.id), now))
 
 
-REFUSED: "dict[str, Call]" = {
+REFUSED: dict[str, Call] = {
     "put": lambda row: row.put("after"),
     "replace": lambda row: row.send(row.write(Kind.REPLACE, "after", "before")),
     "fallback": fall_back,

@@ -49,13 +49,13 @@ class Members:
     def is_out_of_reach(self, member: str) -> bool:
         return member == self.out_of_reach
 
-    def evict(self, key: str) -> "CacheFuture[Any]":
+    def evict(self, key: str) -> CacheFuture[Any]:
         return self.evict_many("single", [key])
 
-    def evict_partition_of(self, key: str) -> "CacheFuture[Any]":
+    def evict_partition_of(self, key: str) -> CacheFuture[Any]:
         return self.evict_many("partition", [key[0]])
 
-    def evict_many(self, member: str, keys: list[str]) -> "CacheFuture[Any]":
+    def evict_many(self, member: str, keys: list[str]) -> CacheFuture[Any]:
         self.calls.append((member, keys, CacheFuture()))
         return self.calls[-1][2]
 

@@ -1,8 +1,9 @@
 """Entry events: one for each write that was stored, none for one that was refused."""
 
 import queue
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, Iterator
+from typing import Any
 
 import pytest
 from hazelcast import HazelcastClient

@@ -49,7 +49,7 @@ def test_it_holds_up_no_other_keys_direct_write_and_its_own_says_who_has_locked_
         assert map.remove(key) is ServedBy.SHARD
 
 
-Begin = Callable[..., "Future[Any]"]
+type Begin = Callable[..., Future[Any]]
 
 
 @pytest.fixture(params=["blocking", "asyncio"])

@@ -1,9 +1,10 @@
 """A direct write whose answer is lost is sent again, and takes effect once."""
 
 import time
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from queue import SimpleQueue
-from typing import Any, Callable, Iterator
+from typing import Any
 from unittest.mock import patch
 
 import pytest

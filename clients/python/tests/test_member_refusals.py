@@ -1,9 +1,10 @@
 """What a put makes of its member's answer, and a decision of an evict that is late: with real shards behind them."""
 
 import time
+from collections.abc import Iterator
 from concurrent.futures import Future, TimeoutError
 from dataclasses import replace
-from typing import Any, Iterator
+from typing import Any
 from uuid import uuid4
 
 import psycopg
@@ -37,15 +38,15 @@ class Member:
 
     name = "kv"
 
-    def __init__(self, error: "Exception | None" = None):
+    def __init__(self, error: Exception | None = None):
         self._error = error
 
-    def set(self, key: str, value: Any, ttl_millis: int) -> "Future[None]":
-        answer: "Future[None]" = Future()
+    def set(self, key: str, value: Any, ttl_millis: int) -> Future[None]:
+        answer: Future[None] = Future()
         answer.set_exception(self._error)
         return answer
 
-    def of_all(self, keys: "set[str]", awaited: "set[str]", changes: Any) -> "dict[str, Future[None]]":
+    def of_all(self, keys: set[str], awaited: set[str], changes: Any) -> dict[str, Future[None]]:
         return {key: Future() for key in keys}
 
 
@@ -183,7 +184,7 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
     queues = WriteQueues(fallbacks.placement, fallbacks.settings.maps["kv"], Member())
     route = route_of(fallbacks, Verb.REMOVE, key)
 
-    def remove() -> "Future[ServedBy]":
+    def remove() -> Future[ServedBy]:
         write = DirectWrite(Kind.REMOVE, route.operation, fallbacks.settings.maps["kv"], None, None, 1000)
         return ShardWrite(route, fallbacks.timeouts).start(write, queues, Turn())
 

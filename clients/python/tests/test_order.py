@@ -78,7 +78,7 @@ def test_writes_start_in_order_and_overlap_only_before_another_of_their_kind(see
     running: dict[int, Future[None]] = {}
     started, overlaps = [], []
 
-    def begin(number: int, _: Turn) -> "Future[None]":
+    def begin(number: int, _: Turn) -> Future[None]:
         started.append(number)
         overlaps.extend((other, number) for other in running)
         return succeeded(None) if chance.random() < 0.2 else running.setdefault(number, Future())

@@ -1,7 +1,8 @@
 """What the grid refuses: the error says it, nothing is stored, and what was there before stays."""
 
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass
-from typing import Any, Callable, Hashable
+from typing import Any
 
 import pytest
 from hazelcast import HazelcastClient

@@ -71,7 +71,7 @@ def commits(grid: GridUnderTest, schema: str, keys: list[str]) -> int:
     return transactions
 
 
-def all_from_the_shard(calls: "list[Future[Any]]") -> bool:
+def all_from_the_shard(calls: list[Future[Any]]) -> bool:
     return {call.result(SOON) for call in calls} == {ServedBy.SHARD}
 
 
@@ -179,7 +179,7 @@ def test_a_trigger_sees_every_value_of_a_key(resilient: throughline.ResilientGri
     assert shards.value("kv", key) == "good"
 
 
-def attempted(kv: MapOperations[str], key: str, value: str, seconds: float = 30) -> tuple[Callable[[], object], Callable[[], "Future[ServedBy]"]]:
+def attempted(kv: MapOperations[str], key: str, value: str, seconds: float = 30) -> tuple[Callable[[], object], Callable[[], Future[ServedBy]]]:
     """Begins a put, and returns what delivers its attempt and what begins its fallback."""
     route = kv._route(Verb.PUT, key)
     write = kv._write(route, Kind.PUT, value)

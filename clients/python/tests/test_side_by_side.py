@@ -1,9 +1,10 @@
 """Many futures as one."""
 
 import threading
+from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from types import SimpleNamespace
-from typing import Any, Callable, Dict
+from typing import Any
 
 import pytest
 import throughline
@@ -16,12 +17,12 @@ from patience import PATIENCE
 PACE = Pace(at_once=64, patience=60)
 
 
-def calls(of: Dict[Any, Callable[[], "Future[int]"]], shard: str = "shard-1") -> "dict[Any, Call[int]]":
+def calls(of: dict[Any, Callable[[], Future[int]]], shard: str = "shard-1") -> dict[Any, Call[int]]:
     return {key: Call(Operation(Verb.PUT, "kv", str(key), 7, shard), begin) for key, begin in of.items()}
 
 
-def ended(result: int) -> "Future[int]":
-    future: "Future[int]" = Future()
+def ended(result: int) -> Future[int]:
+    future: Future[int] = Future()
     future.set_result(result)
     return future
 
@@ -52,9 +53,9 @@ def test_calls_that_end_at_once_do_not_pile_up():
 
 
 def test_the_first_error_is_raised_when_all_have_ended():
-    later: "list[Future[int]]" = [Future(), Future()]
+    later: list[Future[int]] = [Future(), Future()]
 
-    def refused() -> "Future[int]":
+    def refused() -> Future[int]:
         raise ValueError("first")
 
     all = side_by_side(calls({"a": lambda: later[0], "b": refused, "c": lambda: later[1]}), PACE, answers)
@@ -68,7 +69,7 @@ def test_the_first_error_is_raised_when_all_have_ended():
 def test_only_so_many_are_under_way():
     lock, under_way, most = threading.Lock(), 0, 0
 
-    def call() -> "Future[int]":
+    def call() -> Future[int]:
         nonlocal under_way, most
         with lock:
             under_way += 1
@@ -89,9 +90,9 @@ def test_only_so_many_are_under_way():
 def test_a_shard_that_hangs_holds_up_no_other_and_gets_no_more(monkeypatch: pytest.MonkeyPatch):
     now = 0.0
     monkeypatch.setattr("throughline.side_by_side.time", SimpleNamespace(monotonic=lambda: now))
-    hanging: "list[Future[int]]" = []
+    hanging: list[Future[int]] = []
 
-    def hang() -> "Future[int]":
+    def hang() -> Future[int]:
         hanging.append(Future())
         return hanging[-1]
 

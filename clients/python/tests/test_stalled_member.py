@@ -1,7 +1,7 @@
 """A member that is stalled holds nobody up, and what it had under way changes nothing when it wakes."""
 
 import time
-from typing import Iterator
+from collections.abc import Iterator
 
 import pytest
 import throughline

@@ -1,7 +1,8 @@
 """What each call makes the members send to the shards: the table of docs/guides/clients.md."""
 
 import time
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 import pytest
 from hazelcast.predicate import sql

@@ -25,7 +25,7 @@ THREADS = 4
 class Counting:
     """What CountingClient.java does."""
 
-    def __init__(self, map: "throughline.ResilientMap[str]", keys: "list[str]"):
+    def __init__(self, map: throughline.ResilientMap[str], keys: list[str]):
         self._map = map
         self._keys = keys
         self._lock = threading.Lock()
@@ -49,7 +49,7 @@ class Counting:
                 pass  # nothing was counted
 
 
-def java_client(grid: GridUnderTest, keys: "list[str]") -> "subprocess.Popen[str]":
+def java_client(grid: GridUnderTest, keys: list[str]) -> subprocess.Popen[str]:
     build = Path(os.environ["GRID_COMMAND"]).resolve().parent / "target" / "grid" / "current"
     build = Path(os.environ.get("GRID_BUILD", build))
     return subprocess.Popen(

@@ -5,8 +5,6 @@ members, and each call is done twice. The backlog then grows inside the loop, wh
 almost nothing. Blocking calls need none of this, because their threads bound them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import threading

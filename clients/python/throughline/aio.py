@@ -1,9 +1,10 @@
 """The map for asyncio."""
 
 import asyncio
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, Callable, Dict, Generic, Iterable, Mapping, Optional, TypeVar
+from typing import Any
 from uuid import UUID
 
 from hazelcast.core import HazelcastJsonValue
@@ -13,18 +14,14 @@ from throughline.errors import RefusedError
 from throughline.futures import started
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
-from throughline.rows import K
 from throughline.time_to_live import Ttl
 from throughline.wakeups import Wakeups
-
-V = TypeVar("V")
-T = TypeVar("T")
 
 # A call that begins later needs no snapshot of these.
 _IMMUTABLE = frozenset((str, bytes, int, UUID, HazelcastJsonValue))
 
 
-class AsyncResilientMap(Generic[V]):
+class AsyncResilientMap[V]:
     """As :class:`~throughline.ResilientMap`, to be awaited.
 
     A task that is cancelled stops waiting; what it sent goes on.
@@ -54,29 +51,29 @@ class AsyncResilientMap(Generic[V]):
     async def replace(self, key: object, expected: V, value: V) -> Decision[V]:
         return await self._call("replace", self._operations.replace, key, expected, value)
 
-    async def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
+    async def put_all[K](self, entries: Mapping[K, V]) -> dict[K, ServedBy]:
         return await self._call("put", partial(self._operations.put_all, dict(entries), aside=True))
 
-    async def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
+    async def put_all_direct[K](self, entries: Mapping[K, V]) -> dict[K, ServedBy]:
         return await self._call("put", partial(self._operations.put_all_direct, dict(entries), aside=True))
 
-    async def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+    async def get_all[K](self, keys: Iterable[K]) -> dict[K, Reading[V]]:
         return await self._call("get", partial(self._operations.get_all, list(keys), aside=True))
 
-    async def get_all_direct(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+    async def get_all_direct[K](self, keys: Iterable[K]) -> dict[K, Reading[V]]:
         return await self._call("get", partial(self._operations.get_all_direct, list(keys), aside=True))
 
-    async def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
+    async def put_each[K](self, entries: Mapping[K, V]) -> dict[K, Outcome[ServedBy]]:
         if self._admission.refuses():
             return await self._refuse_each("put", entries)
         return await self._call("put", partial(self._operations.put_each, dict(entries), aside=True))
 
-    async def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
+    async def get_each[K](self, keys: Iterable[K]) -> dict[K, Outcome[Reading[V]]]:
         if self._admission.refuses():
             return await self._refuse_each("get", keys)
         return await self._call("get", partial(self._operations.get_each, list(keys), aside=True))
 
-    async def _call(self, name: str, operation: "Callable[..., Future[T]]", *key_and_values: Any) -> T:
+    async def _call[T](self, name: str, operation: Callable[..., Future[T]], *key_and_values: Any) -> T:
         self._operations.fallbacks.refuse_if_forked()
         admission = self._admission
         if admission.refuses():
@@ -90,7 +87,7 @@ class AsyncResilientMap(Generic[V]):
             key, *values = key_and_values
             arguments = main_thread.computed(partial(self._operations.snapshots, key, *map(self._operations.for_stand_in, values)))
         waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
-        begun: Optional[float] = None
+        begun: float | None = None
 
         def begin() -> None:
             nonlocal begun
@@ -115,7 +112,7 @@ class AsyncResilientMap(Generic[V]):
             if begun is not None:
                 progress.ended(begun, admission.clock())
 
-    async def _refuse_each(self, name: str, keys: Iterable[K]) -> Dict[K, Outcome[Any]]:
+    async def _refuse_each[K](self, name: str, keys: Iterable[K]) -> dict[K, Outcome[Any]]:
         await asyncio.sleep(0)
         return {key: Outcome(None, self._overloaded(name)) for key in keys}
 

@@ -5,8 +5,6 @@ a key, of which only the one that was made last is sent. The others' calls had b
 written just before it, whenever it took effect. Its deadline is later than all of theirs, so their attempts cannot follow it.
 """
 
-from __future__ import annotations
-
 import time
 from enum import Enum, auto
 
@@ -43,7 +41,7 @@ class Fate(Enum):
     """Its batch has failed, and any of the rows may be the cause."""
 
 
-Fates = dict[PendingWrite, "Fate | BaseException"]
+type Fates = dict[PendingWrite, Fate | BaseException]
 
 
 class Batch:

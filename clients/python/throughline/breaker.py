@@ -4,8 +4,8 @@ import logging
 import math
 import threading
 from collections import deque
+from collections.abc import Callable
 from enum import Enum
-from typing import Callable, Deque, Dict, Optional, Tuple
 from uuid import UUID
 
 _CALLS = 6
@@ -39,7 +39,7 @@ class Breaker:
         self._name = name
         self._clock = clock
         self._lock = threading.Lock()
-        self._failures: Deque[bool] = deque(maxlen=_CALLS)
+        self._failures: deque[bool] = deque(maxlen=_CALLS)
         self._open = False
         self._next_probe = 0.0
         self._has_probed = False
@@ -87,9 +87,9 @@ class Breakers:
     def __init__(self, clock: Callable[[], float]):
         self._clock = clock
         self._lock = threading.Lock()
-        self._breakers: Dict[Tuple[Optional[UUID], str, Work], Breaker] = {}
+        self._breakers: dict[tuple[UUID | None, str, Work], Breaker] = {}
 
-    def of(self, member: Optional[UUID], shard: str, work: Work) -> Breaker:
+    def of(self, member: UUID | None, shard: str, work: Work) -> Breaker:
         with self._lock:
             breaker = self._breakers.get((member, shard, work))
             if breaker is None:

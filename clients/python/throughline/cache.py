@@ -1,7 +1,5 @@
 """A map's cache, as the resilient map uses it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hazelcast.errors import HazelcastError

@@ -1,15 +1,16 @@
 """One call of the cache that is waited for only so long."""
 
 import threading
+from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, Callable, Optional, Protocol, Tuple, Union
+from typing import Any, Protocol
 
 from hazelcast.future import Future as CacheFuture
 
 from throughline.timeouts import Timeouts
 
-Call = Callable[[], "Union[CacheFuture[Any], Future[Any]]"]
+type Call = Callable[[], CacheFuture[Any] | Future[Any]]
 
 
 class Caller(Protocol):
@@ -33,7 +34,7 @@ class CacheTry:
     """Thread-safe."""
 
     def __init__(self, caller: Caller):
-        self._caller: Optional[Caller] = caller
+        self._caller: Caller | None = caller
         self._lock = threading.Lock()
         self._waiting = True
 
@@ -73,7 +74,7 @@ class CacheTry:
         if caller is not None and in_time:
             caller.given_up()
 
-    def _end(self) -> Tuple[Optional[Caller], bool]:
+    def _end(self) -> tuple[Caller | None, bool]:
         with self._lock:
             in_time = self._waiting
             self._waiting = False

@@ -1,7 +1,5 @@
 """The shards that a client has open, and the one that it asks for each row. Both follow the routes (docs/internals/moves.md)."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

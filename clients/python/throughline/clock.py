@@ -16,7 +16,7 @@ class ClockSpread(NamedTuple):
     behind: int = 0
     ahead: int = 0
 
-    def including(self, offset: int, since_move: int) -> "ClockSpread":
+    def including(self, offset: int, since_move: int) -> ClockSpread:
         """The stamps of a shard from which the row may have come mislead nobody once the move is longer ago than the clocks are apart."""
         return self if since_move > abs(offset) else ClockSpread(max(self.behind, -offset), max(self.ahead, offset))
 
@@ -55,7 +55,7 @@ class ShardClock:
         """Milliseconds since 1970."""
         return self.at(time.monotonic())
 
-    def ahead_of(self, other: "ShardClock") -> int:
+    def ahead_of(self, other: ShardClock) -> int:
         return round(self._origin - other._origin)
 
     def at(self, moment: float) -> int:

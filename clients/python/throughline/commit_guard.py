@@ -88,7 +88,7 @@ class CommitGuard:
     enforced: bool
     as_user: bool = False
 
-    def for_role_of(self, connection: psycopg.Connection[Any]) -> "CommitGuard":
+    def for_role_of(self, connection: psycopg.Connection[Any]) -> CommitGuard:
         if self.durability is not Durability.STANDBYS:
             return self
         return replace(self, as_user=connection.execute(_IS_USER).fetchone() is not None)

@@ -3,12 +3,10 @@
 The spelling is that of jsonb_build_array(...)::text in the time zone UTC, so that PostgreSQL can print a row's key.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta, timezone
+from datetime import UTC, date, datetime, timedelta, timezone
 from string import whitespace
 from uuid import UUID
 
@@ -66,7 +64,7 @@ def _time_text(time: datetime) -> str:
         raise ValueError(f"{time} is finer than the microseconds that PostgreSQL keeps. Truncate it to those.")
     aware = time.utcoffset() is not None
     try:
-        local = time.astimezone(timezone.utc) if aware else time  # noqa: UP017 - Python 3.9 has no datetime.UTC.
+        local = time.astimezone(UTC) if aware else time
     except OverflowError:
         raise ValueError(f"{time} is not in the years 1 to 9999 in UTC.") from None
     text = datetime.isoformat(local.replace(tzinfo=None), timespec="microseconds").rstrip("0").rstrip(".")

@@ -2,8 +2,9 @@
 
 import selectors
 import time
+from collections.abc import Generator, Sequence
 from functools import cached_property
-from typing import Any, Dict, Generator, List, Optional, Sequence, Tuple, TypeVar
+from typing import Any
 
 import psycopg
 from psycopg import sql
@@ -21,8 +22,6 @@ from throughline.session import early_row, set_up
 from throughline.settings import Host
 from throughline.silence import SocketTimeout, bounded
 from throughline.survey import History
-
-R = TypeVar("R")
 
 _READ_ONLY = "25006"
 
@@ -45,7 +44,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     checked = False
 
     @classmethod
-    def connect(cls, conninfo: str = "", *, server: Server, **parameters: Any) -> "ShardConnection":  # type: ignore[override]
+    def connect(cls, conninfo: str = "", *, server: Server, **parameters: Any) -> ShardConnection:  # type: ignore[override]
         """It is asked first whose shard it is and what time it has."""
         try:
             host, connection = cls._find(server, parameters)
@@ -60,7 +59,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         return connection
 
     @classmethod
-    def _find(cls, server: Server, parameters: Dict[str, Any]) -> Tuple[Host, "ShardConnection"]:
+    def _find(cls, server: Server, parameters: dict[str, Any]) -> tuple[Host, ShardConnection]:
         search = Search(server.hosts, lambda host: cls._open(server, host, parameters))
         try:
             return search.run(server.likely)
@@ -71,9 +70,9 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         return only, cls._open(server, only, parameters, read_only=True)
 
     @classmethod
-    def _open(cls, server: Server, host: Host, parameters: Dict[str, Any], read_only: bool = False) -> "ShardConnection":
+    def _open(cls, server: Server, host: Host, parameters: dict[str, Any], read_only: bool = False) -> ShardConnection:
         """Connects to the first address of this host that has the wanted role. One name may stand for several servers."""
-        failures: List[psycopg.Error] = []
+        failures: list[psycopg.Error] = []
         for attempt in conninfo_attempts(conninfo_to_dict(server.conninfo(host))):
             try:
                 return cls._open_address(server, host, make_conninfo("", **attempt), parameters, read_only)
@@ -85,8 +84,8 @@ class ShardConnection(psycopg.Connection[TupleRow]):
 
     @classmethod
     def _open_address(
-        cls, server: Server, host: Host, conninfo: str, parameters: Dict[str, Any], read_only: bool
-    ) -> "ShardConnection":
+        cls, server: Server, host: Host, conninfo: str, parameters: dict[str, Any], read_only: bool
+    ) -> ShardConnection:
         connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
         connection.server = server
         try:
@@ -99,12 +98,12 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         return connection
 
     @classmethod
-    def _history_of(cls, server: Server, host: Host, parameters: Dict[str, Any]) -> Optional[History]:
+    def _history_of(cls, server: Server, host: Host, parameters: dict[str, Any]) -> History | None:
         with super().connect(server.conninfo(host), autocommit=True, prepare_threshold=None, **parameters) as connection:
             connection.server = server
             return connection._history()
 
-    def _history(self) -> Optional[History]:
+    def _history(self) -> History | None:
         row = self._row_if_told(statements.HISTORY)
         return History(*row) if row else None
 
@@ -113,7 +112,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         row = self._row_if_told(statements.TIMELINE)
         return int(row[0]) if row else 0
 
-    def _row_if_told(self, query: str) -> Optional[TupleRow]:
+    def _row_if_told(self, query: str) -> TupleRow | None:
         """Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
         try:
             return early_row(self, query)
@@ -142,7 +141,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         if notice.severity_nonlocalized == "WARNING" and (notice.source_file or _SYNCREP).endswith(_SYNCREP):
             self.warned = True
 
-    def in_one_round_trip(self, queries: Sequence[Tuple[sql.Composed, Dict[str, Any]]]) -> List[Rows]:
+    def in_one_round_trip(self, queries: Sequence[tuple[sql.Composed, dict[str, Any]]]) -> list[Rows]:
         """A message for each query, and one answer to all.
 
         Not one string of them: a session looks for changed settings between messages, never within one, so what comes
@@ -158,8 +157,8 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     def _transformer(self) -> psycopg.abc.Transformer:
         return Transformer(self)
 
-    def wait(self, gen: Generator[Any, Any, R], *args: Any, **kwargs: Any) -> R:
-        server: Optional[Server] = getattr(self, "server", None)
+    def wait[R](self, gen: Generator[Any, Any, R], *args: Any, **kwargs: Any) -> R:
+        server: Server | None = getattr(self, "server", None)
         if server is None:
             return super().wait(gen, *args, **kwargs)
         try:

@@ -1,7 +1,5 @@
 """Converts between the application's objects and the columns of one map."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

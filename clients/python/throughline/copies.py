@@ -3,7 +3,6 @@
 from dataclasses import dataclass, field
 from enum import Enum, auto
 from itertools import count
-from typing import Optional, Tuple
 
 from throughline.attempt import SentAttempt
 from throughline.clock import MARGIN_MILLIS, NO_SPREAD, ClockSpread, ShardClock
@@ -37,8 +36,8 @@ class DirectWrite:
     kind: Kind
     operation: Operation
     map: MapSettings
-    value: Optional[Column]
-    expected: Optional[Column]
+    value: Column | None
+    expected: Column | None
     id: int
     ttl_millis: int = 0
     fields: RowFields = field(default_factory=RowFields)
@@ -48,7 +47,7 @@ class DirectWrite:
 class Copies:
     """Each has a later deadline than the one before. For one thread."""
 
-    def __init__(self, attempt: Optional[SentAttempt]):
+    def __init__(self, attempt: SentAttempt | None):
         self._latest = attempt.attempt.deadline if attempt else 0
         self._first_sent = attempt.sent_at if attempt else NEVER
         self._follows_the_row = False
@@ -56,9 +55,9 @@ class Copies:
         self.may_arrive = attempt is not None
         self.any_lost = False
         self._none_taken = False
-        self._clock: Optional[ShardClock] = None
+        self._clock: ShardClock | None = None
 
-    def on(self, clock: ShardClock) -> "Copies":
+    def on(self, clock: ShardClock) -> Copies:
         """Counts on this clock from now on. Deadlines stay as they are, because the row compares them as numbers on any shard."""
         if self._clock and self._clock is not clock and self._first_sent != NEVER:
             self._first_sent += clock.ahead_of(self._clock)
@@ -70,7 +69,7 @@ class Copies:
         """When the first was sent of those that may have been taken; NEVER where there is none."""
         return self._first_sent if self.may_arrive and not self._none_taken else NEVER
 
-    def outlast(self, other: "Copies", limit: int) -> bool:
+    def outlast(self, other: Copies, limit: int) -> bool:
         """Makes the next deadline later than those of another operation, unless it would exceed the limit. Returns whether it has."""
         if other._latest >= limit:
             return False
@@ -176,11 +175,11 @@ def forgotten_from(first_sent: int) -> int:
     return first_sent if first_sent == NEVER else first_sent - MARGIN_MILLIS
 
 
-def _may_be_forgotten(attempts: Tuple[int, ...], first_sent: int) -> bool:
+def _may_be_forgotten(attempts: tuple[int, ...], first_sent: int) -> bool:
     return len(attempts) == _MOST_NUMBERS and attempts[-1] >= forgotten_from(first_sent)
 
 
-def _overwritten(attempts: Tuple[int, ...], first_sent: int) -> bool:
+def _overwritten(attempts: tuple[int, ...], first_sent: int) -> bool:
     """Whether an unconditional write, which has an even id, was taken since: then this one, taken or not, counts as written
     just before it."""
     return any(
@@ -188,7 +187,7 @@ def _overwritten(attempts: Tuple[int, ...], first_sent: int) -> bool:
     )
 
 
-def _holds(write: DirectWrite, column: Optional[Column]) -> bool:
+def _holds(write: DirectWrite, column: Column | None) -> bool:
     if write.kind is Kind.PUT_IF_ABSENT:
         return column is None
     if write.kind is Kind.REPLACE:

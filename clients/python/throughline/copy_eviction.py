@@ -1,7 +1,5 @@
 """The request that drops a key's copy from memory. Hazelcast's own evict would delete the row of a plain map."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hazelcast.future import Future

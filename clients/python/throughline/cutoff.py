@@ -1,7 +1,5 @@
 """The time after which a shard rejects a direct transaction. Cutoff.java explains why an unknown write then overwrites no later one."""
 
-from __future__ import annotations
-
 import heapq
 import threading
 import time

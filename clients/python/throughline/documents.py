@@ -1,7 +1,5 @@
 """A dict or a list as the value of a JSON map."""
 
-from __future__ import annotations
-
 import json
 
 from hazelcast.core import HazelcastJsonValue

@@ -1,7 +1,5 @@
 """Sends evictions to the members. clients/vectors/evictions.json has the bytes of the message that takes many keys."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from enum import IntEnum
 from typing import Any

@@ -1,7 +1,5 @@
 """Lets the numbers of a user's row keep all their digits from a get to a put."""
 
-from __future__ import annotations
-
 import json
 from decimal import Decimal
 from functools import partial

@@ -1,7 +1,5 @@
 """Compares a row of a user's table with the value that a replace expects, field by field, as ExpectedRow.java does."""
 
-from __future__ import annotations
-
 import json
 import re
 import struct

@@ -3,7 +3,6 @@
 import time
 from dataclasses import replace
 from enum import Enum, auto
-from typing import Optional, Union
 
 import psycopg
 from psycopg.pq import TransactionStatus
@@ -37,7 +36,7 @@ class FailureKind(Enum):
     """The answer is lost."""
 
     @staticmethod
-    def of(failure: psycopg.Error) -> "FailureKind":
+    def of(failure: psycopg.Error) -> FailureKind:
         """Of a statement, or of several that end with their COMMIT."""
         state = failure.sqlstate
         if state is None or state.startswith(("08", "XX")) or state in _CONNECTION_LOST:
@@ -49,7 +48,7 @@ class FailureKind(Enum):
         return FailureKind.NOT_STORED if state[:2] in _PASSING_CLASSES else FailureKind.ROW
 
     @staticmethod
-    def of_write(failure: psycopg.Error, transaction: TransactionStatus) -> "FailureKind":
+    def of_write(failure: psycopg.Error, transaction: TransactionStatus) -> FailureKind:
         """Of a transaction that was sent together with its COMMIT and a statement behind that.
 
         The SQLSTATE doesn't say which statement failed, and the one behind the COMMIT can fail with any state. The only proof
@@ -105,20 +104,20 @@ class Patience:
         self.operation = operation
         self._seconds = seconds
         self._until = time.monotonic() + seconds
-        self._last: Optional[psycopg.Error] = None
+        self._last: psycopg.Error | None = None
         self._locked_since = 0.0
         self._errors = 0
         self.others_wait = False
         self.set_aside = False
         self.met_lock_without_holder = False
-        self.duplicate: Optional[psycopg.Error] = None
-        self.refusal: Optional[psycopg.Error] = None
-        self.handed_over: Optional[Copies] = None
+        self.duplicate: psycopg.Error | None = None
+        self.refusal: psycopg.Error | None = None
+        self.handed_over: Copies | None = None
 
     def move_to(self, shard: str) -> None:
         self.operation = replace(self.operation, shard=shard)
 
-    def note(self, failure: Optional[psycopg.Error]) -> None:
+    def note(self, failure: psycopg.Error | None) -> None:
         was_locked = isinstance(self._last, psycopg.errors.LockNotAvailable) and not is_wait_for_switch(self._last)
         if isinstance(failure, psycopg.errors.LockNotAvailable) and not was_locked:
             self._locked_since = time.monotonic()
@@ -152,7 +151,7 @@ class Patience:
             raise self._failed(may_be_stored, "SHARD_UNAVAILABLE", what, way_out)
         self.note(psycopg.errors.ReadOnlySqlTransaction(what))
 
-    def timed_out(self, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def timed_out(self, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         if of_row := self.refusal or self.duplicate:
             # The shard has failed only after it refused the row, so that refusal remains the reason.
             return self.refused_by_database(of_row, may_be_stored)
@@ -173,7 +172,7 @@ class Patience:
 
     def refused_by_database(
         self, failure: psycopg.Error, may_be_stored: bool
-    ) -> Union[RefusedError, UnknownOutcomeError]:
+    ) -> RefusedError | UnknownOutcomeError:
         return self._failed(
             may_be_stored,
             "EXPIRY_UNSUPPORTED" if failure.sqlstate == _NO_EXPIRY_YET else "DATABASE_REFUSED",
@@ -181,10 +180,10 @@ class Patience:
             _way_out_of_refusal(str(failure.sqlstate)),
         )
 
-    def denied(self, denial: Denial, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def denied(self, denial: Denial, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         return self._failed(may_be_stored, "ACCESS_DENIED", *denial)
 
-    def too_slow(self, failure: psycopg.Error, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def too_slow(self, failure: psycopg.Error, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         return self._failed(
             may_be_stored,
             "DATABASE_REFUSED",
@@ -193,14 +192,14 @@ class Patience:
             " Speed up the trigger, cascade or view, use SQL for this row, or raise the timeouts.",
         )
 
-    def locked(self, holders: LockHolders, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def locked(self, holders: LockHolders, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         waited = f"this write has waited for {self.locked_for * 1000:.0f} ms"
         return self._failed(may_be_stored, "ROW_LOCKED", f"{holders.story}; {waited}", holders.way_out)
 
-    def overloaded(self, what: str, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def overloaded(self, what: str, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         return self._failed(may_be_stored, "OVERLOADED", what, "Slow down and try again.")
 
-    def ahead(self, millis: int, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def ahead(self, millis: int, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         return self._failed(
             may_be_stored,
             "CLOCK_SKEW",
@@ -215,7 +214,7 @@ class Patience:
             "Read the key to see.",
         )
 
-    def not_replicated(self, obstacle: Obstacle, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+    def not_replicated(self, obstacle: Obstacle, may_be_stored: bool) -> RefusedError | UnknownOutcomeError:
         return self._failed(may_be_stored, "NOT_REPLICATED", *obstacle.value)
 
     def left_to_members(self) -> RefusedError:
@@ -237,7 +236,7 @@ class Patience:
 
     def _failed(
         self, may_be_stored: bool, code: str, what: str, way_out: str
-    ) -> Union[RefusedError, UnknownOutcomeError]:
+    ) -> RefusedError | UnknownOutcomeError:
         if may_be_stored:
             return self.operation.unknown(code, f"{what}; an earlier try got no answer", way_out)
         return self.operation.refused(code, what, way_out)
@@ -257,5 +256,5 @@ def _way_out_of_refusal(state: str) -> str:
     return "Correct the row, the table or the role's rights."
 
 
-def _first_line(failure: Optional[psycopg.Error]) -> str:
+def _first_line(failure: psycopg.Error | None) -> str:
     return str(failure).strip().split("\n", 1)[0]

@@ -1,7 +1,5 @@
 """Tells the members how often this client went past them, for their console: they don't hear of it otherwise."""
 
-from __future__ import annotations
-
 import logging
 import threading
 import uuid

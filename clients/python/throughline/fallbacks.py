@@ -3,8 +3,8 @@
 import os
 import sys
 import time
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Callable, List, Mapping, Optional
 from uuid import UUID
 
 from hazelcast.partition import PartitionService
@@ -42,7 +42,7 @@ class Route:
     lane: Lane
     breakers: Breakers
     partitions: PartitionService
-    member: Optional[UUID]
+    member: UUID | None
 
     def breaker(self, work: Work) -> Breaker:
         return self.breakers.of(self.member, self.shard.name, work)
@@ -77,11 +77,11 @@ class Fallbacks:
         self.rights = RightsWatch(self.placement, reaches_members)
         self.lanes = self.placement.lanes
         self.breakers = Breakers(time.monotonic)
-        self.overlays: List[Overlay] = []
+        self.overlays: list[Overlay] = []
         self.order = KeyOrder()
         self.waiting_writes = WaitingWrites(settings.write_queue_limit)
         self.admission = Admission(settings.queue_limit)
-        self.invalidations: List[Invalidations] = []
+        self.invalidations: list[Invalidations] = []
         self.timings = Timings()
         self._process = os.getpid()
         self._closed = False

@@ -6,8 +6,6 @@ Only one waiting thread of a caller polls. A caller hands the lock to its next t
 for long marks the lock as wanted, and the holder's caller then pauses.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

@@ -1,13 +1,9 @@
 """Connects a caller's future with an operation that begins later."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, TypeVar
-
-R = TypeVar("R")
+from typing import Any
 
 
 def uncancellable() -> Future[Any]:
@@ -16,7 +12,7 @@ def uncancellable() -> Future[Any]:
     return future
 
 
-def succeeded(result: R) -> Future[R]:
+def succeeded[R](result: R) -> Future[R]:
     future: Future[R] = Future()
     future.set_result(result)
     return future
@@ -28,7 +24,7 @@ def failed(error: BaseException) -> Future[Any]:
     return future
 
 
-def started(begin: Callable[[], Future[R]]) -> Future[R]:
+def started[R](begin: Callable[[], Future[R]]) -> Future[R]:
     """Returns a failed future if the operation cannot begin."""
     try:
         return begin()
@@ -36,7 +32,7 @@ def started(begin: Callable[[], Future[R]]) -> Future[R]:
         return failed(error)
 
 
-def copy_outcome(result: Future[R], ended: Future[R]) -> None:
+def copy_outcome[R](result: Future[R], ended: Future[R]) -> None:
     error = ended.exception()
     if error is None:
         result.set_result(ended.result())
@@ -44,11 +40,11 @@ def copy_outcome(result: Future[R], ended: Future[R]) -> None:
         result.set_exception(error)
 
 
-def start_for(result: Future[R], begin: Callable[[], Future[R]]) -> None:
+def start_for[R](result: Future[R], begin: Callable[[], Future[R]]) -> None:
     started(begin).add_done_callback(partial(copy_outcome, result))
 
 
-def flattened(beginning: Future[Future[R]]) -> Future[R]:
+def flattened[R](beginning: Future[Future[R]]) -> Future[R]:
     result = uncancellable()
     beginning.add_done_callback(lambda begun: start_for(result, begun.result))
     return result

@@ -1,11 +1,15 @@
 """A grid as an application uses it that must not wait for a slow member."""
 
+# Annotations stay text here, or inspect.signature would fail on CollectorRegistry, which only type checkers import.
+from __future__ import annotations
+
 import sys
 import threading
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from os import PathLike
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Callable, Dict, Optional, Sequence, Type, Union
+from typing import TYPE_CHECKING, Any, Self
 
 from hazelcast.client import HazelcastClient
 from hazelcast.errors import HazelcastError, SplitBrainProtectionError
@@ -35,21 +39,21 @@ if TYPE_CHECKING:
     from prometheus_client import CollectorRegistry
 
 # What a HazelcastClient has to be given as custom_serializers.
-SERIALIZERS: Dict[Type[Any], Type[StreamSerializer]] = {AttemptEnvelope: AttemptSerializer}
+SERIALIZERS: dict[type[Any], type[StreamSerializer]] = {AttemptEnvelope: AttemptSerializer}
 
 # A member that keeps a map in memory refuses to say whether this key is locked (StorageQuestion.java).
 _STORAGE_QUESTION = "throughline.is-stored"
 
 
 def connect(
-    throughline_yaml: Union[str, "PathLike[str]"],
+    throughline_yaml: str | PathLike[str],
     cluster_members: Sequence[str],
     cluster_name: str = "throughline",
-    registry: "Optional[CollectorRegistry]" = None,
+    registry: CollectorRegistry | None = None,
     near_cached_maps: Sequence[str] = (),
-    timeout: Optional[float] = None,
+    timeout: float | None = None,
     **hazelcast_options: Any,
-) -> "ResilientGrid":
+) -> ResilientGrid:
     """Makes a Hazelcast client as config/hazelcast-client.yaml has it, and opens the grid with it.
 
     Takes the members' own throughline.yaml, the addresses of one member or more, and whatever else a HazelcastClient does.
@@ -71,13 +75,13 @@ def connect(
 
 
 def _connect(
-    throughline_yaml: Union[str, "PathLike[str]"],
+    throughline_yaml: str | PathLike[str],
     members: Sequence[str],
     wait: MemberWait,
-    registry: "Optional[CollectorRegistry]",
+    registry: CollectorRegistry | None,
     near_cached_maps: Sequence[str],
-    hazelcast_options: Dict[str, Any],
-) -> "ResilientGrid":
+    hazelcast_options: dict[str, Any],
+) -> ResilientGrid:
     login = Login.given(hazelcast_options.get("creds_username"), hazelcast_options.get("creds_password"))
     settings = Settings.read(throughline_yaml, login)
     if login and (settings.security_mode or "ssl_cafile" in hazelcast_options):
@@ -87,7 +91,7 @@ def _connect(
         raise RefusedError("ACCESS_DENIED", "this grid needs a login. Give connect creds_username, creds_password and ssl_cafile.")
     # If the file has no block security, only the members can tell whether a login is a role at the shards.
     routes = None if login and not settings.security_mode else first_routes(settings)
-    options: Dict[str, Any] = {
+    options: dict[str, Any] = {
         # Backups acknowledge to the owner: a backup that this client isn't connected to yet can't answer it.
         "backup_ack_to_client_enabled": False,
         "heartbeat_interval": 1,
@@ -109,13 +113,13 @@ def _connect(
         raise
 
 
-def _settings_of(client: HazelcastClient, file: Union[str, "PathLike[str]"]) -> Settings:
+def _settings_of(client: HazelcastClient, file: str | PathLike[str]) -> Settings:
     """The file alone does not decide on the role, because an old copy of it must not lend a reader the members' role."""
     settings = Settings.read(file, Login.of(client))
     return Settings.read(file) if settings.own_login and not settings.security_mode and is_foreign_login(client) else settings
 
 
-def _register(fallbacks: Fallbacks, registry: "CollectorRegistry") -> Callable[[], None]:
+def _register(fallbacks: Fallbacks, registry: CollectorRegistry) -> Callable[[], None]:
     # Applications without metrics need not have what this needs.
     from throughline.metrics import ClientMetrics
 
@@ -124,7 +128,7 @@ def _register(fallbacks: Fallbacks, registry: "CollectorRegistry") -> Callable[[
     return lambda: registry.unregister(metrics)
 
 
-def _require_stored(proxy: "Map[Any, Any]") -> None:
+def _require_stored(proxy: Map[Any, Any]) -> None:
     """On a drop-in grid, the application's settings can keep a map in memory, where no member would read a direct write."""
     try:
         # A member checks its majority only after it has found the map stored.
@@ -149,7 +153,7 @@ class ResilientGrid:
         client: HazelcastClient,
         routes: Placement,
         owns_client: bool,
-        registry: "Optional[CollectorRegistry]" = None,
+        registry: CollectorRegistry | None = None,
     ):
         self._serialization = Serialization(client)
         if not self._serialization.is_big_endian:
@@ -164,7 +168,7 @@ class ResilientGrid:
         self._client = client
         self._owns_client = owns_client
         self._fallbacks = Fallbacks(settings, client.partition_service, routes, lambda: reaches_members(client))
-        self._maps: Dict[str, MapOperations[Any]] = {}
+        self._maps: dict[str, MapOperations[Any]] = {}
         self._lock = threading.Lock()
         try:
             for name, declared in settings.maps.items():
@@ -182,9 +186,9 @@ class ResilientGrid:
     @staticmethod
     def open(
         hazelcast: HazelcastClient,
-        throughline_yaml: Union[str, "PathLike[str]"],
-        registry: "Optional[CollectorRegistry]" = None,
-    ) -> "ResilientGrid":
+        throughline_yaml: str | PathLike[str],
+        registry: CollectorRegistry | None = None,
+    ) -> ResilientGrid:
         """With a client of the application's own, made with ``custom_serializers=throughline.SERIALIZERS``.
 
         It stays the application's to shut down. Raises SettingsError. The registry is as in :func:`connect`.
@@ -236,7 +240,7 @@ class ResilientGrid:
             if name not in self._maps:
                 self._maps[name] = MapOperations(self._fallbacks, settings, proxy, self._serialization)
 
-    def _proxy(self, name: str) -> "Map[Any, Any]":
+    def _proxy(self, name: str) -> Map[Any, Any]:
         try:
             return self._client.get_map(name)
         except HazelcastError as error:
@@ -263,13 +267,13 @@ class ResilientGrid:
         withdraw, self._withdraw_metrics = self._withdraw_metrics, lambda: None
         withdraw()
 
-    def __enter__(self) -> "ResilientGrid":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(
         self,
-        kind: Optional[Type[BaseException]],
-        error: Optional[BaseException],
-        trace: Optional[TracebackType],
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
     ) -> None:
         self.close()

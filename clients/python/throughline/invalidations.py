@@ -1,7 +1,5 @@
 """Tells the cache that rows have changed."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -7,14 +7,12 @@ A hot key would then get only one write for each round trip. So consecutive puts
 travel the same way in order. The last of them waits for the next turn: a failed batch may shuffle the others, but its value stays.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from throughline.attempt import SentAttempt
 from throughline.futures import (
@@ -24,8 +22,6 @@ from throughline.futures import (
     succeeded,
     uncancellable,
 )
-
-R = TypeVar("R")
 
 # Their attempts share a deadline, so sending them must take only a small part of fallback.cache-timeout.
 _MOST_IN_A_TURN = 64
@@ -108,7 +104,7 @@ class KeyOrder:
             line.places.append(Place(line, kind))
             return line.places[-1]
 
-    def run(self, place: Place, begin: Callable[[Turn], Future[R]]) -> Future[R]:
+    def run[R](self, place: Place, begin: Callable[[Turn], Future[R]]) -> Future[R]:
         """Starts a single write as soon as it has its turn."""
         with self._lock:
             place.line.hurried_until = max(place.line.hurried_until, place.entered)
@@ -137,7 +133,7 @@ class KeyOrder:
         self._advance(place.line)
         return True
 
-    def read(self, id: Hashable, begin: Callable[[], Future[R]]) -> Future[R]:
+    def read[R](self, id: Hashable, begin: Callable[[], Future[R]]) -> Future[R]:
         """Starts a get after the writes that are in its line now. Later writes do not wait for it."""
         with self._lock:
             line = self._lines.get(id)
@@ -184,7 +180,7 @@ class KeyOrder:
             assert begin and place.result
             started(partial(begin, turn)).add_done_callback(partial(self._ended, line, turn, place.result))
 
-    def _ended(self, line: _Line, turn: Turn, result: Future[R], write: Future[R]) -> None:
+    def _ended[R](self, line: _Line, turn: Turn, result: Future[R], write: Future[R]) -> None:
         with self._lock:
             line.running -= 1
             line.failure = write.exception() or line.failure

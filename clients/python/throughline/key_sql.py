@@ -1,7 +1,5 @@
 """How statements name the key of a user's table, which they call target. SpeltColumns.java and PartSql.java explain the forms."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from throughline.table_shape import KeyPart, identifier, literal

@@ -6,9 +6,9 @@ What meets a locked row goes on beside them, with others of its kind.
 import atexit
 import os
 import threading
+from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
-from typing import Callable
 
 from throughline.failures import RowLocked, RunAgain
 from throughline.settings import Settings
@@ -26,7 +26,7 @@ class LaneClosed(Exception):
 class RowMoved(RunAgain):
     """The write belongs in another shard's lane now, where a failing receiver does not hold up the source's calls."""
 
-    def __init__(self, lane: "Lane"):
+    def __init__(self, lane: Lane):
         super().__init__()
         self.lane = lane
 
@@ -93,7 +93,7 @@ class Lane:
         future = self._executor.submit(partial(self._run, work))
         return lambda: self._withdraw(future)
 
-    def _withdraw(self, future: "Future[None]") -> None:
+    def _withdraw(self, future: Future[None]) -> None:
         if future.cancel():
             self.leave()
 

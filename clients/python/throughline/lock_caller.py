@@ -1,7 +1,5 @@
 """One client's access to the map of locks and counters, and the session that shows it to be alive (Caller.java, Session.java)."""
 
-from __future__ import annotations
-
 import logging
 import os
 import re
@@ -12,7 +10,6 @@ from collections import deque
 from collections.abc import Callable
 from concurrent.futures import Future as OwnFuture
 from contextlib import suppress
-from typing import TypeVar
 
 from hazelcast.client import HazelcastClient
 from hazelcast.errors import HazelcastError
@@ -25,7 +22,6 @@ from throughline.futures import copy_outcome, started, succeeded
 from throughline.lock_format import DECLARATION, MAP
 from throughline.member_answer import MemberAnswer
 
-T = TypeVar("T")
 LocksMap = BlockingMap[str, str]
 
 _log = logging.getLogger("throughline")
@@ -113,7 +109,7 @@ class Caller:
         self.settings()
         return self._client.get_map(MAP).blocking()
 
-    def retry(self, key: str, step: Callable[[LocksMap], T | None], is_abandoned: Callable[[], bool] = lambda: False) -> T:
+    def retry[T](self, key: str, step: Callable[[LocksMap], T | None], is_abandoned: Callable[[], bool] = lambda: False) -> T:
         """Repeats a step until it has a result, fails for a lasting reason, has used up the patience, or nobody waits for it."""
         deadline, pause, last = time.monotonic() + _PATIENCE_SECONDS, 0.001, None
         while True:

@@ -1,7 +1,5 @@
 """The keys and values of the map of locks and counters, as Java has them. Each parser raises ValueError for a text of another form."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from typing import NamedTuple

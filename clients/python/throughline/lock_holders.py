@@ -1,7 +1,5 @@
 """Who has locked a row, as an error's message says it. The members' side of it: TableLocks.java."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -8,14 +8,11 @@ from a fenced member, or show a commit that no standby has yet.
 Batches run on a thread of their own, so a KeyboardInterrupt only ends a wait (main_thread.py). The call goes on, and later calls come after it.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from contextlib import suppress
-from typing import Generic, TypeVar
 
 from throughline import main_thread
 from throughline.errors import RefusedError, UnknownOutcomeError
@@ -24,8 +21,6 @@ from throughline.lock_format import MAP, Entry
 from throughline.member_answer import says_refused
 from throughline.workers import on_new_thread
 
-S = TypeVar("S")
-
 _INITIAL = str(Entry("0"))
 
 # A slow caller would lose every race against a busy one, so it locks the key after this many. Safety does not depend on that.
@@ -33,7 +28,7 @@ _RACES_WITHOUT_LOCK = 3
 _LOCK_SECONDS = 1
 
 
-class Register(Generic[S]):
+class Register[S]:
     """Thread-safe. A caller must not have two registers for one key, because each would overwrite the other's number."""
 
     def __init__(self, caller: Caller, key: str, parser: Callable[[str], S]):
@@ -103,7 +98,7 @@ class Register(Generic[S]):
             ) from error
 
 
-class _Batch(Generic[S]):
+class _Batch[S]:
     """The calls that share a write. Only its worker uses it."""
 
     def __init__(self, register: Register[S], functions: list[Callable[[S], S]]):

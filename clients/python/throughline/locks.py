@@ -1,11 +1,9 @@
 """Locks and counters that survive a restart, and are the same objects as Java's (StoredSubsystem.java)."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any, Self
 from weakref import WeakValueDictionary
 
 from hazelcast.client import HazelcastClient
@@ -16,8 +14,6 @@ from throughline.fenced_lock import FencedLock, Holds
 from throughline.lock_caller import Caller
 from throughline.lock_format import LockState, parse_name, parse_number
 from throughline.lock_register import Register
-
-T = TypeVar("T")
 
 
 class LocksAndCounters:
@@ -56,22 +52,22 @@ class LocksAndCounters:
         """Refuses further calls, and frees this instance's locks. It waits up to 5 s for that, and leaves the client running."""
         self._caller.close()
 
-    def __enter__(self) -> LocksAndCounters:  # noqa: PYI034 - Python 3.9 has no Self.
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *error: object) -> None:
         self.close()
 
-    def _opened(self, open: Callable[[], T]) -> T:
+    def _opened[T](self, open: Callable[[], T]) -> T:
         self._caller.require_usable()
         return main_thread.blocking(open)
 
-    def _register(self, key: str, parser: Callable[[str], T]) -> Register[T]:
+    def _register[T](self, key: str, parser: Callable[[str], T]) -> Register[T]:
         # A missing right shows here. From lock(), the error of a finally block's unlock() would hide it.
         self._caller.retry(key, lambda map: map)
         return self._shared(self._registers, key, Register(self._caller, key, parser))
 
-    def _shared(self, known: WeakValueDictionary[str, T], key: str, new: T) -> T:
+    def _shared[T](self, known: WeakValueDictionary[str, T], key: str, new: T) -> T:
         with self._mutex:
             found = known.setdefault(key, new)
             self._recent.append(found)

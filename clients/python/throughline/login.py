@@ -1,7 +1,5 @@
 """The login of a client of a secure grid, which serves the members and the shards alike."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 

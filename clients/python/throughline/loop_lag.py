@@ -4,8 +4,6 @@ A query costs the client about as much as several calls. Threads that send small
 loop that would fill those batches. They pause in proportion to the lag, so a process with time to spare loses nothing.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Callable

@@ -8,8 +8,6 @@ The stand-in does the work in the order in which it was handed over, so it must 
 thread, so all others do their work themselves. The main thread serializes its own values, which takes no lock of ours (serialization.py).
 """
 
-from __future__ import annotations
-
 import _thread
 import os
 import sys
@@ -20,11 +18,9 @@ from contextlib import suppress
 from functools import partial
 from queue import Empty, SimpleQueue
 from types import FrameType
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from throughline.futures import started, succeeded
-
-R = TypeVar("R")
 
 
 class NoOutcome(Exception):
@@ -65,7 +61,7 @@ if hasattr(os, "register_at_fork"):
     os.register_at_fork(after_in_child=_stand_ins.clear)  # A later descendant can get an ancestor's id.
 
 
-def _done(work: Callable[[], R]) -> Future[R]:
+def _done[R](work: Callable[[], R]) -> Future[R]:
     return succeeded(work())
 
 
@@ -116,7 +112,7 @@ def hand_over(work: Callable[[], object]) -> None:
         work()
 
 
-def result_of(begin: Callable[[], Future[R]]) -> R:
+def result_of[R](begin: Callable[[], Future[R]]) -> R:
     """Begins an operation, and waits for its result."""
     if not is_current():
         return begin().result()
@@ -125,17 +121,17 @@ def result_of(begin: Callable[[], Future[R]]) -> R:
     return answer.take()
 
 
-def computed(work: Callable[[], R]) -> R:
+def computed[R](work: Callable[[], R]) -> R:
     """Returns the result of work that does not block, and may pickle."""
     return result_of(partial(_done, work)) if is_current() and not is_importing() else work()
 
 
-def blocking(work: Callable[[], R]) -> R:
+def blocking[R](work: Callable[[], R]) -> R:
     """Returns the result of work that may block."""
     return aside(work).take() if is_current() else work()
 
 
-def aside(work: Callable[[], R]) -> Answer[R]:
+def aside[R](work: Callable[[], R]) -> Answer[R]:
     """Begins work on a thread of its own, for any caller that may stop waiting. The process does not wait for it when it exits."""
     answer: Answer[R] = Answer()
 
@@ -166,7 +162,7 @@ with suppress(RuntimeError):
     threading._register_atexit(catch_up)  # type: ignore[attr-defined]
 
 
-class Answer(Generic[R]):
+class Answer[R]:
     """Carries one outcome to a waiting thread. Unlike a Future, it has no lock that an interrupted waiter could keep."""
 
     def __init__(self) -> None:

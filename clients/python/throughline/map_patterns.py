@@ -1,7 +1,5 @@
 """Decides which pattern of throughline.yaml a map's name belongs to, by the members' rules (MapPatterns.java)."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

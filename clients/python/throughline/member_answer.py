@@ -69,7 +69,7 @@ class MemberAnswer:
     story: str
 
     @staticmethod
-    def of(error: Exception) -> "MemberAnswer":
+    def of(error: Exception) -> MemberAnswer:
         found = _CODED.search(str(error))
         if found:
             outcome, code, story = found.groups()

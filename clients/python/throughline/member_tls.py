@@ -1,7 +1,5 @@
 """The TLS of a client that logs in to the members."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 from collections.abc import Sequence

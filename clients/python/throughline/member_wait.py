@@ -1,13 +1,11 @@
 """Waits for the first member, and says meanwhile whom it waits for and why."""
 
-from __future__ import annotations
-
 import logging
 import math
 import threading
 import time
 from collections.abc import Callable, Sequence
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from hazelcast.client import HazelcastClient
 
@@ -27,9 +25,6 @@ class _Closable(Protocol):
     def close(self) -> None: ...
 
 
-G = TypeVar("G", bound=_Closable)
-
-
 class MemberWait:
     """One call of connect. Hazelcast's client would try for ever, log only to a silent logger, and swallow a KeyboardInterrupt."""
 
@@ -42,7 +37,7 @@ class MemberWait:
         self._is_abandoned = False
         self._undo: Callable[[], None] | None = None
 
-    def run(self, open: Callable[[], G], timeout: float | None) -> G:
+    def run[G: _Closable](self, open: Callable[[], G], timeout: float | None) -> G:
         """Opens the grid on another thread. If this call ends without it, all that it has opened is closed."""
         if threading.get_ident is not _GET_IDENT:
             raise RuntimeError(
@@ -65,7 +60,7 @@ class MemberWait:
             main_thread.aside(self._abandon)
             raise
 
-    def _open(self, open: Callable[[], G]) -> G:
+    def _open[G: _Closable](self, open: Callable[[], G]) -> G:
         grid = open()
         self._undo_with(grid.close)
         return grid

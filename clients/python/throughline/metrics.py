@@ -1,7 +1,5 @@
 """A client's counts for Prometheus, by the names that a Java client's have there. Needs the package prometheus_client."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from prometheus_client.core import (

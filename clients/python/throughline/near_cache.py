@@ -1,7 +1,5 @@
 """The settings with which a Near Cache keeps the bounds of docs/guides/clients.md#near-caches, and the label that declares them."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable
 from typing import Any

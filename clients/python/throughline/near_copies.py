@@ -9,8 +9,6 @@ overtaken, counts the time to live from the answer by the wall clock, and has no
 the resilient map never reads from it. The two share the settings and the invalidations.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import OrderedDict

@@ -1,7 +1,5 @@
 """Tells the owners what direct writes have done, so that listeners hear it. NoticeMessage.java describes the bytes."""
 
-from __future__ import annotations
-
 import struct
 import threading
 from collections import deque

@@ -1,13 +1,11 @@
 """Gives the calls of one map their places in the order of their keys (key_order.py), before anything can delay them."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Hashable, Iterable
 from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 
@@ -22,9 +20,7 @@ from throughline.serialization import Serialization
 from throughline.settings import MapSettings
 from throughline.side_by_side import Call
 
-R = TypeVar("R")
-
-Begin = Callable[[Route, Turn], "Future[R]"]
+type Begin[R] = Callable[[Route, Turn], Future[R]]
 
 
 class OrderedCalls:
@@ -37,18 +33,18 @@ class OrderedCalls:
         self._conversions = Conversions(settings, serialization)
         self._order = fallbacks.order
 
-    def writing(self, keys: Iterable[object], kind: object, call: Callable[[list[Place]], Future[R]]) -> Future[R]:
+    def writing[R](self, keys: Iterable[object], kind: object, call: Callable[[list[Place]], Future[R]]) -> Future[R]:
         """Makes the call with a place for each key. The places that it has not used when it ends are withdrawn."""
         return self._entering(partial(self._with_places, keys, kind, call))
 
-    def reading(self, call: Callable[[Hashable], Future[R]]) -> Future[R]:
+    def reading[R](self, call: Callable[[Hashable], Future[R]]) -> Future[R]:
         """Makes the call with the caller that `read` takes."""
         return self._entering(call)
 
-    def read(self, caller: Hashable, key: Key, begin: Callable[[], Future[R]]) -> Future[R]:
+    def read[R](self, caller: Hashable, key: Key, begin: Callable[[], Future[R]]) -> Future[R]:
         return self._order.read((caller, key), begin)
 
-    def write(self, place: Place, route: Route, begin: Begin[R]) -> Future[R]:
+    def write[R](self, place: Place, route: Route, begin: Begin[R]) -> Future[R]:
         """Raises RefusedError if too many writes wait."""
         if not place.has_waited:
             return self._order.run(place, partial(begin, route))
@@ -58,7 +54,7 @@ class OrderedCalls:
         result.add_done_callback(lambda _: waiting.leave(route.operation))
         return result
 
-    def one_of_many(self, place: Place, route: Route, begin: Begin[R]) -> Call[R]:
+    def one_of_many[R](self, place: Place, route: Route, begin: Begin[R]) -> Call[R]:
         self._order.prepare(place, partial(self._after_waiting, place.entered, route, begin))
         return Call(route.operation, partial(self._order.start, place), partial(self._order.withdraw, place))
 
@@ -66,7 +62,7 @@ class OrderedCalls:
         self._order.withdraw(place)
         return Call(None, partial(failed, refusal))
 
-    def _after_waiting(self, entered: float, route: Route, begin: Begin[R], turn: Turn) -> Future[R]:
+    def _after_waiting[R](self, entered: float, route: Route, begin: Begin[R], turn: Turn) -> Future[R]:
         """Without the refusal, each write of a line would wait for a lost shard for as long again."""
         operation, patience = route.operation, self.fallbacks.settings.direct_timeout
         code = getattr(turn.failure_ahead, "code", None)
@@ -78,7 +74,7 @@ class OrderedCalls:
             )
         return begin(self.fallbacks.route(operation.verb, self.settings, operation.key), turn)
 
-    def _entering(self, enter: Callable[[Hashable], Future[R]]) -> Future[R]:
+    def _entering[R](self, enter: Callable[[Hashable], Future[R]]) -> Future[R]:
         """A key of a new Compact class has no bytes until its schema is registered. The caller's later calls wait for that too."""
         caller = main_thread.caller(), self.settings.name
         if not self._order.is_busy(caller):
@@ -87,10 +83,12 @@ class OrderedCalls:
         return flattened(self._order.run(self._order.enter(caller), lambda _: self._registered(partial(enter, caller))))
 
     @registering_schemas
-    def _registered(self, enter: Callable[[], Future[R]]) -> Future[Future[R]]:
+    def _registered[R](self, enter: Callable[[], Future[R]]) -> Future[Future[R]]:
         return succeeded(enter())
 
-    def _with_places(self, keys: Iterable[object], kind: object, call: Callable[[list[Place]], Future[R]], caller: Hashable) -> Future[R]:
+    def _with_places[R](
+        self, keys: Iterable[object], kind: object, call: Callable[[list[Place]], Future[R]], caller: Hashable
+    ) -> Future[R]:
         columns = [self._column(key) for key in keys]
         places = [self._order.enter((caller, column), kind) for column in columns]
         try:

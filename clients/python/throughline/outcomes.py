@@ -2,12 +2,9 @@
 
 from dataclasses import dataclass
 from enum import Enum
-from typing import Generic, Optional, TypeVar, cast
+from typing import cast
 
 from throughline.errors import ThroughlineError
-
-V = TypeVar("V")
-R = TypeVar("R")
 
 
 class ServedBy(Enum):
@@ -18,14 +15,14 @@ class ServedBy(Enum):
 
 
 @dataclass(frozen=True)
-class Reading(Generic[V]):
+class Reading[V]:
     """What a key has. It is false if the key is absent, and true for any value, also an empty one.
 
     Attributes:
         value: None where the key is absent.
     """
 
-    value: Optional[V]
+    value: V | None
     served_by: ServedBy
 
     def __bool__(self) -> bool:
@@ -33,7 +30,7 @@ class Reading(Generic[V]):
 
 
 @dataclass(frozen=True)
-class Decision(Generic[V]):
+class Decision[V]:
     """What the shard made of a conditional write. It is true if the write was applied.
 
     Attributes:
@@ -42,7 +39,7 @@ class Decision(Generic[V]):
     """
 
     applied: bool
-    current: Optional[V]
+    current: V | None
 
     def __bool__(self) -> bool:
         return self.applied
@@ -53,7 +50,7 @@ class Decision(Generic[V]):
 
 
 @dataclass(frozen=True)
-class Outcome(Generic[R]):
+class Outcome[R]:
     """What became of one key in ``put_each`` or ``get_each``. It is false if the key has failed.
 
     Attributes:
@@ -61,8 +58,8 @@ class Outcome(Generic[R]):
         error: what it raises, a RefusedError or an UnknownOutcomeError; None where it is done.
     """
 
-    answer: Optional[R]
-    error: Optional[ThroughlineError]
+    answer: R | None
+    error: ThroughlineError | None
 
     def __bool__(self) -> bool:
         return self.error is None

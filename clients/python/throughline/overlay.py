@@ -3,7 +3,7 @@
 import math
 import threading
 from collections import OrderedDict
-from typing import Callable, Dict, Optional
+from collections.abc import Callable
 
 from throughline.rows import Key
 
@@ -22,11 +22,11 @@ class Overlay:
         self._lock = threading.Lock()
         # In the order of their ends, as all stay equally long. A plain dict finds its first key only by skipping the deleted ones.
         self._until: OrderedDict[Key, float] = OrderedDict()
-        self._evicts: Dict[Key, int] = {}
+        self._evicts: dict[Key, int] = {}
         self._reread: OrderedDict[Key, float] = OrderedDict()
         self._partition_of = partition_of
         # The partitions of which all keys are here, and until when the last of them is.
-        self._partitions: Dict[int, float] = {}
+        self._partitions: dict[int, float] = {}
         self._partitions_until = 0.0
 
     def __contains__(self, key: Key) -> bool:
@@ -88,7 +88,7 @@ class Overlay:
         with self._lock:
             self._renew(self._reread, key)
 
-    def owed_evict(self, key: Key) -> Optional[float]:
+    def owed_evict(self, key: Key) -> float | None:
         """Returns None if the cache may be read as it is, and otherwise a token for `evicted`."""
         with self._lock:
             until = self._reread.get(key)
@@ -102,7 +102,7 @@ class Overlay:
     def _add(self, key: Key) -> None:
         self._renew(self._until, key)
 
-    def _renew(self, ends: Dict[Key, float], key: Key) -> None:
+    def _renew(self, ends: dict[Key, float], key: Key) -> None:
         now = self._clock()
         ends.pop(key, None)
         ends[key] = now + self._seconds

@@ -1,7 +1,5 @@
 """What one shard's catalog says about the rights of a client's own role. OwnRights.java explains why a client asks."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -1,7 +1,5 @@
 """Has the owners drop whole partitions, in place of the evictions that this client cannot keep."""
 
-from __future__ import annotations
-
 import logging
 import math
 import threading

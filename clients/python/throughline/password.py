@@ -1,7 +1,5 @@
 """Reads the password of the database role, from a file that others can't read or from the environment."""
 
-from __future__ import annotations
-
 import logging
 import os
 import stat

@@ -1,7 +1,5 @@
 """The puts and removes that wait for a shard, and the choice of those that share the next commit. No I/O."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from concurrent.futures import Future
 from dataclasses import dataclass, field

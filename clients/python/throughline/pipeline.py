@@ -4,8 +4,6 @@ psycopg's own pipeline polls and flushes the socket twice for each statement. Ea
 application then keeps for 5 ms, and a direct write has about ten statements.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import lru_cache

@@ -5,19 +5,15 @@ process id at the login. Behind a pooler, two connections take turns asking for 
 get the same one, and the first keeps its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
 from contextlib import ExitStack, closing, suppress
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 from psycopg.rows import TupleRow
 
 from throughline.session import early_row
 from throughline.silence import bounded
-
-R = TypeVar("R")
 
 # Other clients can hide the sharing in one round by chance, but hardly in all.
 _ROUNDS = 4
@@ -37,7 +33,7 @@ class SharedSessions(psycopg.OperationalError):
 
 
 class _Impatient(psycopg.Connection[TupleRow]):
-    def wait(self, gen: Generator[Any, Any, R], *args: Any, **kwargs: Any) -> R:
+    def wait[R](self, gen: Generator[Any, Any, R], *args: Any, **kwargs: Any) -> R:
         return super().wait(bounded(gen, _PATIENCE_SECONDS), *args, **kwargs)
 
 

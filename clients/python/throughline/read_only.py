@@ -1,7 +1,5 @@
 """Keeps a client from reading a read-only primary that has been replaced. ReadOnlyWatch.java has the reasons."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

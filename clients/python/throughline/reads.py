@@ -1,7 +1,5 @@
 """Reads that wait for their turn at a shard."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

@@ -1,7 +1,7 @@
 """One get: from the cache, or from the shard where the cache is slow or may be behind."""
 
 from concurrent.futures import Future
-from typing import Any, Generic, Optional, TypeVar
+from typing import Any
 
 from hazelcast.future import Future as CacheFuture
 
@@ -20,10 +20,8 @@ from throughline.settings import MapSettings
 from throughline.stored_values import StoredValues, unreadable
 from throughline.timeouts import Timeouts
 
-V = TypeVar("V")
 
-
-class ResilientGet(Running[Reading[V]], Generic[V]):
+class ResilientGet[V](Running[Reading[V]]):
     """What was once read directly is read directly for one time to live."""
 
     def __init__(
@@ -44,7 +42,7 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
         self._breaker = route.breaker(Work.READ)
         self._key = route.operation.key
 
-    def start(self) -> "Future[Reading[V]]":
+    def start(self) -> Future[Reading[V]]:
         if self._key in self._overlay:
             self._from_the_shard(cache_asked=False, again=True)
         elif self._overlay.trusts_near_cache(self._key) and (copy := self._cache.near_copy(self._key)) is not None:
@@ -56,17 +54,17 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             CacheTry(self).start(self._ask_the_cache, self._timeouts)
         return self.result
 
-    def start_directly(self) -> "Future[Reading[V]]":
+    def start_directly(self) -> Future[Reading[V]]:
         self._from_the_shard(cache_asked=False)
         return self.result
 
-    def _ask_the_cache(self) -> "CacheFuture[Any]":
+    def _ask_the_cache(self) -> CacheFuture[Any]:
         token = self._overlay.owed_evict(self._key)
         if token is None:
             return self._cache.get(self._key)
         return self._cache.evict(self._key).continue_with(self._get_after_evict, token)
 
-    def _get_after_evict(self, evict: "CacheFuture[None]", token: float) -> "CacheFuture[Any]":
+    def _get_after_evict(self, evict: CacheFuture[None], token: float) -> CacheFuture[Any]:
         evict.result()
         self._overlay.evicted(self._key, token)
         return self._cache.get(self._key)
@@ -113,7 +111,7 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             False, lambda: waiting.add(read, lambda: self.route.lane.run(lambda: shard.read(self._settings, read)))
         )
 
-    def _found(self, found: Optional[FoundColumn], seconds: float, cache_asked: bool, again: bool) -> None:
+    def _found(self, found: FoundColumn | None, seconds: float, cache_asked: bool, again: bool) -> None:
         column = found.column if isinstance(found, IdleColumn) else found
         if cache_asked and seconds < self._timeouts.seconds:
             self._breaker.failed()

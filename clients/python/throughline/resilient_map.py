@@ -1,21 +1,17 @@
 """The map whose operations block."""
 
+from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
 from functools import partial
-from typing import Callable, Dict, Generic, Iterable, Mapping, TypeVar
 
 from throughline import main_thread
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
-from throughline.rows import K
 from throughline.settings import KeyFormat
 from throughline.time_to_live import Ttl
 
-V = TypeVar("V")
-R = TypeVar("R")
 
-
-class ResilientMap(Generic[V]):
+class ResilientMap[V]:
     """A map of the grid that a slow or lost member doesn't hold up.
 
     The map's key-format decides whether keys are ``str`` (1 to 512 bytes), ``int`` or ``uuid.UUID``. Its value-format decides
@@ -60,46 +56,46 @@ class ResilientMap(Generic[V]):
         """The shard decides, not the cache. It compares rows of your own table, a dict and a list by their fields, and other values byte for byte."""
         return self._call(self._operations.replace, key, self._sent(expected), self._sent(value))
 
-    def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
+    def put_all[K](self, entries: Mapping[K, V]) -> dict[K, ServedBy]:
         """Each entry on its own way, side by side; no transaction.
 
         Ends when all have ended. It is refused only if nothing was stored. Otherwise its error lists the keys.
         """
         return self._call(self._operations.put_all, self._all_sent(entries))
 
-    def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
+    def put_all_direct[K](self, entries: Mapping[K, V]) -> dict[K, ServedBy]:
         """As put_all, but straight to the shards, which is much faster.
 
         On a map with interceptors, the entries go through the members.
         """
         return self._call(self._operations.put_all_direct, self._all_sent(entries))
 
-    def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+    def get_all[K](self, keys: Iterable[K]) -> dict[K, Reading[V]]:
         """A reading for each key, of None where it is absent."""
         return self._call(self._operations.get_all, list(keys))
 
-    def get_all_direct(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+    def get_all_direct[K](self, keys: Iterable[K]) -> dict[K, Reading[V]]:
         """As get_all, but straight from the shards. It does not wait for a transaction's lock.
 
         On a map with interceptors, the values come from the members.
         """
         return self._call(self._operations.get_all_direct, list(keys))
 
-    def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
+    def put_each[K](self, entries: Mapping[K, V]) -> dict[K, Outcome[ServedBy]]:
         """As put_all, and tells for each key what became of it.
 
         Raises for none: what can't be a row is refused, and the others are written.
         """
         return self._call(self._operations.put_each, self._all_sent(entries))
 
-    def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
+    def get_each[K](self, keys: Iterable[K]) -> dict[K, Outcome[Reading[V]]]:
         """As get_all, and tells for each key what became of it."""
         return self._call(self._operations.get_each, list(keys))
 
-    def _all_sent(self, entries: Mapping[K, V]) -> Dict[K, object]:
+    def _all_sent[K](self, entries: Mapping[K, V]) -> dict[K, object]:
         return {key: self._sent(value) for key, value in dict(entries).items()}
 
-    def _call(self, operation: "Callable[..., Future[R]]", *arguments: object) -> R:
+    def _call[R](self, operation: Callable[..., Future[R]], *arguments: object) -> R:
         fallbacks = self._operations.fallbacks
         fallbacks.refuse_if_forked()
         # A blocking call must not overtake the asynchronous calls that its thread has made before.

@@ -1,8 +1,9 @@
 """Writes: those that the shard decides in any case, and puts, which the cache is asked for first."""
 
+from collections.abc import Callable
 from concurrent.futures import Future
 from dataclasses import replace
-from typing import Any, Callable, Optional, TypeVar
+from typing import Any
 
 from throughline.attempt import Attempt, AttemptEnvelope, SentAttempt
 from throughline.breaker import Breaker, Work
@@ -26,10 +27,8 @@ from throughline.stored_values import StoredValues
 from throughline.timeouts import Timeouts
 from throughline.write_queues import WriteQueues
 
-R = TypeVar("R")
 
-
-class _ShardFirst(Running[R]):
+class _ShardFirst[R](Running[R]):
     """The cache is told after the shard. While it answers in time, every client sees the outcome as soon as this one does."""
 
     turn: Turn
@@ -38,7 +37,7 @@ class _ShardFirst(Running[R]):
         super().__init__(route)
         self._timeouts = timeouts
 
-    def _succeed_when(self, told: "Future[None]", result: R, round_trip: float) -> None:
+    def _succeed_when(self, told: Future[None], result: R, round_trip: float) -> None:
         breaker = self.route.breaker(Work.WRITE)
         if self.turn.asks_member is False or not breaker.allows():
             self.succeed(result)
@@ -51,7 +50,7 @@ class ShardWrite(_ShardFirst[ServedBy]):
 
     awaits_eviction = True
 
-    def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
+    def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> Future[ServedBy]:
         self.turn = turn
         self._write = write
         self._invalidations = queues.invalidations
@@ -62,14 +61,14 @@ class ShardWrite(_ShardFirst[ServedBy]):
     def evict(self) -> None:
         self._invalidations.of(self.route.operation.key, unknown(self._write))
 
-    def written(self, round_trip: float, told: "Future[None]") -> None:
+    def written(self, round_trip: float, told: Future[None]) -> None:
         self.guarded(lambda: self._succeed_when(told, ServedBy.SHARD, round_trip))
 
     def not_written(self, error: BaseException) -> None:
         self.fail(error)
 
 
-class ResilientDecision(_ShardFirst[R]):
+class ResilientDecision[R](_ShardFirst[R]):
     """An operation with a condition. The shard decides, because what the cache holds may be behind."""
 
     def __init__(
@@ -90,7 +89,7 @@ class ResilientDecision(_ShardFirst[R]):
         self._values = values
         self._of = result
 
-    def start(self, turn: Turn) -> "Future[R]":
+    def start(self, turn: Turn) -> Future[R]:
         self.turn = turn
         self.on_lane(False, self._at_the_shard)
         return self.result
@@ -117,7 +116,7 @@ class ResilientDecision(_ShardFirst[R]):
 
 
 class _Told:
-    def __init__(self, decision: _ShardFirst[R], breaker: Breaker, result: R, shard_was_quick: bool):
+    def __init__[R](self, decision: _ShardFirst[R], breaker: Breaker, result: R, shard_was_quick: bool):
         self._decision = decision
         self._breaker = breaker
         self._result = result
@@ -162,13 +161,13 @@ class ResilientPut(Running[ServedBy]):
         self._invalidations = invalidations
         self._timeouts = timeouts
         self._breaker = route.breaker(Work.WRITE)
-        self._attempt: Optional[SentAttempt] = None
+        self._attempt: SentAttempt | None = None
         self._attempt_refused = False
-        self._member_said: Optional[MemberAnswer] = None
+        self._member_said: MemberAnswer | None = None
         self._queues = queues
         self._member_was_slow = False
 
-    def start(self, value: Any, turn: Turn) -> "Future[ServedBy]":
+    def start(self, value: Any, turn: Turn) -> Future[ServedBy]:
         """Takes the value as the cache has it."""
         self._turn = turn
         if turn.asks_member is None:
@@ -235,7 +234,7 @@ class ResilientPut(Running[ServedBy]):
         if self._attempt_refused and answer.is_lasting and self.sending.call_off():
             self.fail(answer.refusal())
 
-    def _fall_back(self, attempt: Optional[SentAttempt], member_was_slow: bool = False) -> None:
+    def _fall_back(self, attempt: SentAttempt | None, member_was_slow: bool = False) -> None:
         """Takes what the cache was asked, where that may arrive at the row at any time."""
         if member_was_slow and LOOP_LAG.is_high:
             # Every shard seems slow to a process that is short of processor time, and that process can least afford to send puts twice.
@@ -248,7 +247,7 @@ class ResilientPut(Running[ServedBy]):
         pending = PendingWrite(self._write, Copies(attempt).on(shard.clock), self.sending, shard.patience(self.route.operation), self)
         self.guarded(lambda: self.let_in(attempted, lambda: self._queues.add(pending, attempted)))
 
-    def written(self, round_trip: float, told: "Future[None]") -> None:
+    def written(self, round_trip: float, told: Future[None]) -> None:
         if self._member_was_slow and round_trip < self._timeouts.seconds:
             self._breaker.failed()
         self.succeed(ServedBy.SHARD)

@@ -1,7 +1,5 @@
 """Reads a user's rights from every shard once a second, and refuses a forbidden call before it is sent anywhere."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The versions of a grid's routes, and which of them a client believes (docs/internals/moves.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Asks one shard for its routes, so that even an idle client knows the new shards before the old ones are gone."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from contextlib import suppress

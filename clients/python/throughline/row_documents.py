@@ -3,8 +3,6 @@
 PostgreSQL converts each field to its column's type. This module refuses only what PostgreSQL would misread without an error.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -5,7 +5,7 @@ import re
 import struct
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from typing import Any, ClassVar, Dict, Type, TypeVar, Union
+from typing import Any, ClassVar
 from uuid import UUID
 
 from hazelcast.core import HazelcastJsonValue
@@ -23,13 +23,11 @@ _MAX_LONG_KEY_BYTES = 65 << 10
 _MAX_JSON_DEPTH = 500
 
 # As the key column holds it.
-Key = Union[str, int, UUID, bytes]
-# The calls on many keys answer with keys of the type that they were given.
-K = TypeVar("K")
+Key = str | int | UUID | bytes
 
-Value = Union[str, bytes, HazelcastJsonValue, Data]
+Value = str | bytes | HazelcastJsonValue | Data
 # A str for text and json, bytes for bytea.
-Column = Union[str, bytes]
+Column = str | bytes
 
 
 class InvalidRow(Exception):
@@ -47,7 +45,7 @@ class KeyType(ABC):
     column_type: str
 
     @staticmethod
-    def of(settings: MapSettings) -> "KeyType":
+    def of(settings: MapSettings) -> KeyType:
         if settings.shape and settings.shape.has_composite_key:
             return _CompositeKeys(settings.shape)
         if settings.shape and settings.shape.has_spelt_key:
@@ -184,7 +182,7 @@ def _data(buffer: bytes) -> Data:
     return Data(bytearray(buffer))  # type: ignore[no-untyped-call]
 
 
-_KEY_TYPES: Dict[KeyFormat, KeyType] = {
+_KEY_TYPES: dict[KeyFormat, KeyType] = {
     KeyFormat.TEXT: _TextKeys(),
     KeyFormat.LONG: _NumberKeys(KeyFormat.LONG, "bigint", CONSTANT_TYPE_LONG, "q"),
     KeyFormat.INTEGER: _NumberKeys(KeyFormat.INTEGER, "integer", CONSTANT_TYPE_INTEGER, "i"),
@@ -208,7 +206,7 @@ class ValueType(ABC):
     as_written: ClassVar[str] = ""
 
     @staticmethod
-    def of(settings: MapSettings) -> "ValueType":
+    def of(settings: MapSettings) -> ValueType:
         return _TYPES[settings.value_format](settings.max_value_bytes)
 
     @property
@@ -304,7 +302,7 @@ class _SerializedValues(ValueType):
             raise InvalidRow("ROW_DAMAGED", f"the stored value is damaged: {damage}") from None
 
 
-_TYPES: Dict[ValueFormat, Type[ValueType]] = {
+_TYPES: dict[ValueFormat, type[ValueType]] = {
     ValueFormat.TEXT: _TextValues,
     ValueFormat.JSON: _JsonValues,
     ValueFormat.BINARY: _BinaryValues,

@@ -1,9 +1,9 @@
 """One operation on its way to a result."""
 
 import time
+from collections.abc import Callable
 from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
-from typing import Callable, Generic, Optional, TypeVar
 
 from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
 from throughline.fallbacks import Route
@@ -12,25 +12,23 @@ from throughline.lane import LaneClosed, LaneFull
 from throughline.failures import Patience, RunAgain
 from throughline.sending import Sending
 
-R = TypeVar("R")
-
 INTERCEPTED = "MAP_INTERCEPTED"
 
 
-class Running(Generic[R]):
+class Running[R]:
     """Whatever goes wrong in a step of it ends it: no caller waits for ever.
 
     Attributes:
         if_intercepted: begins the call that gives the result if the map's interceptors keep this one from the shard. Set it before the start.
     """
 
-    if_intercepted: "Optional[Callable[[], Future[R]]]" = None
+    if_intercepted: Callable[[], Future[R]] | None = None
     _was_intercepted = False
 
     def __init__(self, route: Route):
         self.route = route
         self.sending = Sending()
-        self.result: "Future[R]" = Future()
+        self.result: Future[R] = Future()
         # So that nobody can cancel it: what was sent goes on.
         self.result.set_running_or_notify_cancel()
 

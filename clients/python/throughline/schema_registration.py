@@ -4,12 +4,10 @@ Hazelcast's client cannot serialize an object of a Compact class before it has r
 schema durably before they confirm it, so a row that is written straight to a shard can always be read again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial, wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 
@@ -17,10 +15,8 @@ from throughline.errors import RefusedError
 from throughline.futures import copy_outcome
 from throughline.member_answer import MemberAnswer
 
-F = TypeVar("F", bound=Callable[..., Any])
 
-
-def registering_schemas(method: F) -> F:
+def registering_schemas[F: Callable[..., Any]](method: F) -> F:
     """Decorates a method of MapOperations or OrderedCalls that serializes everything before it sends anything. It does not block."""
 
     @wraps(method)

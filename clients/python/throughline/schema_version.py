@@ -1,7 +1,5 @@
 """The one check that a shard has had its schema migrations. SchemaVersion.java explains it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import psycopg

@@ -1,22 +1,17 @@
 """Finds the host of a shard that gives a connection, without letting any host wait for another."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Sequence
-from typing import Generic, TypeVar
 
 import psycopg
 
 from throughline.settings import Host
 
-C = TypeVar("C", bound="psycopg.Connection[tuple[object, ...]]")
-
 _ROUND_SECONDS = 0.5
 
 
-class Search(Generic[C]):
+class Search[C: psycopg.Connection[tuple[object, ...]]]:
     """One search. psycopg would try the hosts in turn, and spend a connect-timeout on each silent one for every connection.
 
     The likely host is asked first, and on a healthy shard no other. If it fails, or has not answered after half a second,

@@ -3,8 +3,6 @@
 Hazelcast's API does not offer its serialization, so this module uses the context that the client gives to its own proxies.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from collections.abc import Callable, Sequence

@@ -5,8 +5,6 @@ column holds a version (1 byte), the type id, the payload, and a CRC-32 of those
 Python clients to the same layouts.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import struct

@@ -1,10 +1,8 @@
 """How a server of a shard is reached, and how it is known to be the right one."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 from psycopg.conninfo import make_conninfo
@@ -12,8 +10,6 @@ from psycopg.conninfo import make_conninfo
 from throughline.clock import ShardClock
 from throughline.settings import Host, Settings
 from throughline.survey import History, Survey
-
-K = TypeVar("K")
 
 # It follows the name in throughline.grid after "shards enable". That is how a new connection learns of the routes.
 UPGRADE_NOTICE = " (upgrade this program)"
@@ -31,7 +27,7 @@ class ReadOnlyHost(psycopg.OperationalError):
     """The server is not in recovery, and takes no writes."""
 
 
-def only_primary(answers: Mapping[K, Exception]) -> K | None:
+def only_primary[K](answers: Mapping[K, Exception]) -> K | None:
     """Returns the read-only server if all others are standbys. One that gave any other answer, or none, may have taken over."""
     others = [server for server, answer in answers.items() if not isinstance(answer, StandbyHost)]
     return others[0] if len(others) == 1 and isinstance(answers[others[0]], ReadOnlyHost) else None

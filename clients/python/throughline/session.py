@@ -1,7 +1,5 @@
 """Overrides the settings of the server, the database and the role that our SQL depends on. SessionSettings.java explains each."""
 
-from __future__ import annotations
-
 import psycopg
 from psycopg.rows import TupleRow
 

@@ -7,7 +7,6 @@ from enum import Enum
 from itertools import combinations
 from os import PathLike
 from pathlib import Path
-from typing import Dict, List, Optional, Tuple, Union
 
 import yaml
 
@@ -69,9 +68,9 @@ class MapSettings:
     # With entry-ttl: row, the table has the column `expires_at`.
     rows_expire: bool = False
     # With `table`, the rows are in a table of the user's, and `schema` is the grid's own.
-    user_table: Optional[UserTable] = None
+    user_table: UserTable | None = None
     # The shape of such a table, and the format of its keys, are known once it has been looked up.
-    shape: Optional[TableShape] = None
+    shape: TableShape | None = None
     # With semantics: plain, an application's evict deletes the row, and the table has the columns of sql/expiry/lifetimes.sql.
     plain: bool = False
 
@@ -94,9 +93,9 @@ class Settings:
     database: str
     user: str
     password: Password
-    shards: Dict[str, Tuple[Host, ...]]
+    shards: dict[str, tuple[Host, ...]]
     # One for each table, by the map's name or by the pattern.
-    maps: Dict[str, MapSettings]
+    maps: dict[str, MapSettings]
     patterns: MapPatterns
     connect_timeout: float
     socket_timeout: float
@@ -139,10 +138,10 @@ class Settings:
         return replace(self.maps[pattern], name=name)
 
     @staticmethod
-    def read(file: Union[str, "PathLike[str]"], login: Optional[Login] = None) -> "Settings":
+    def read(file: str | PathLike[str], login: Login | None = None) -> Settings:
         """Raises SettingsError with every fault of the file. With a login, no password that the file names is read."""
         path = Path(file)
-        problems: List[str] = []
+        problems: list[str] = []
         settings = _settings(path, Section(problems, "", _parse(path)), login)
         if problems:
             raise SettingsError(f"{path} can't be used:\n  " + shown("\n  ".join(problems)))
@@ -163,7 +162,7 @@ def _parse(path: Path) -> yaml.Node:
     return node
 
 
-def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
+def _settings(path: Path, root: Section, login: Login | None) -> Settings:
     database = root.section("database")
     connections = root.section("connections")
     write = root.section("write")
@@ -231,7 +230,7 @@ def _root_certificate(connections: Section, folder: Path) -> str:
     return str(file)
 
 
-def _shards(section: Section) -> Dict[str, Tuple[Host, ...]]:
+def _shards(section: Section) -> dict[str, tuple[Host, ...]]:
     shards = {}
     for name in section.names():
         if not re.fullmatch(KEYS["shards"]["form"], name):
@@ -267,7 +266,7 @@ def _refuse_what_is_not_plain(settings: Section) -> None:
             settings.problem(key, "does not go with semantics: plain; remove it, or set semantics: cache for this map")
 
 
-def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards: List[str]) -> MapSettings:
+def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards: list[str]) -> MapSettings:
     found = MapSettings(
         name=name,
         value_format=ValueFormat.JSON,
@@ -287,14 +286,14 @@ def _schema(name: str, settings: Section) -> str:
     return schema
 
 
-def _refuse_shared_schemas(section: Section, maps: Dict[str, MapSettings]) -> None:
-    owners: Dict[str, str] = {}
+def _refuse_shared_schemas(section: Section, maps: dict[str, MapSettings]) -> None:
+    owners: dict[str, str] = {}
     for name, each in maps.items():
         if each.user_table is None and owners.setdefault(each.schema, name) != name:
             section.problem(name, f"has the schema {each.schema} of map {owners[each.schema]}; each map needs a schema of its own")
 
 
-def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
+def _maps(root: Section, read_from: ReadFrom, shards: list[str]) -> dict[str, MapSettings]:
     entry_ttl = root.choice("entry-ttl")
     semantics = root.choice("semantics")
     section = root.section("maps")
@@ -344,7 +343,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
     return maps
 
 
-def _patterns(root: Section, maps: Dict[str, MapSettings]) -> MapPatterns:
+def _patterns(root: Section, maps: dict[str, MapSettings]) -> MapPatterns:
     patterns = tuple(name for name, each in maps.items() if each.shares_table)
     for one, other in combinations(patterns, 2):
         if map_patterns.tie(one, other):

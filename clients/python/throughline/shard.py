@@ -2,10 +2,11 @@
 
 import threading
 import time
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import dataclass, replace
-from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Protocol, Sequence, Set, Tuple
+from typing import Any, NamedTuple, Protocol
 
 import psycopg
 from psycopg_pool import ConnectionPool, PoolClosed, PoolTimeout
@@ -56,7 +57,7 @@ class DirectOutcome:
     """
 
     applied: bool
-    column: Optional[Column] = None
+    column: Column | None = None
 
 
 class SentCopy(NamedTuple):
@@ -72,12 +73,12 @@ class OtherShards(Protocol):
     """What a shard needs of the client's other shards to follow a row that has moved. ClientShards provides it."""
 
     enabled: threading.Event
-    lanes: Dict[str, Lanes]
+    lanes: dict[str, Lanes]
 
     @property
-    def by_name(self) -> Dict[str, "DirectShard"]: ...
+    def by_name(self) -> dict[str, DirectShard]: ...
 
-    def of(self, map: MapSettings, partition: int) -> "DirectShard": ...
+    def of(self, map: MapSettings, partition: int) -> DirectShard: ...
 
     def refresh(self) -> None: ...
 
@@ -89,7 +90,7 @@ class OtherShards(Protocol):
 class DirectShard:
     """Its operations block, for fallback.direct-timeout at most and then one socket-timeout. Thread-safe."""
 
-    def __init__(self, settings: Settings, shard: str, grid: Optional[OtherShards] = None, clock: Optional[ShardClock] = None):
+    def __init__(self, settings: Settings, shard: str, grid: OtherShards | None = None, clock: ShardClock | None = None):
         """Takes the client's other shards, and a clock that stands in for this one's until it is connected."""
         self.name = shard
         self.hosts = settings.shards[shard]
@@ -127,7 +128,7 @@ class DirectShard:
         # When one was lost last: connections from before may lead to the same lost primary, and be silent for as long.
         self._answer_lost = 0.0
         self.standbys = Standbys(settings, shard)
-        self._waiting: Dict[str, WaitingReads] = {}
+        self._waiting: dict[str, WaitingReads] = {}
         self.rights = OwnRights(settings, shard) if settings.own_login else None
 
     def read_rights(self) -> None:
@@ -143,7 +144,7 @@ class DirectShard:
         finally:
             self._pool.putconn(connection)
 
-    def read_routes(self, last: Optional[Placement]) -> Optional[Placement]:
+    def read_routes(self, last: Placement | None) -> Placement | None:
         """Returns None if the shard has no routes or does not answer."""
         connection = self._connection(seconds=self._settings.connect_timeout)
         if connection is None:
@@ -175,7 +176,7 @@ class DirectShard:
         if self._grid and (last_move := self._grid.last_move_of(self.name)) > seen_version:
             refuse_if_restored(connection, self.name, last_move)
 
-    def _owner(self, map: MapSettings, operation: Operation) -> "DirectShard":
+    def _owner(self, map: MapSettings, operation: Operation) -> DirectShard:
         return self._grid.of(map, operation.partition) if self._grid else self
 
     def refresh_if_not_served(self, map: MapSettings, failure: psycopg.Error) -> bool:
@@ -203,7 +204,7 @@ class DirectShard:
         return Patience(operation, self._settings.direct_timeout)
 
     def write(
-        self, write: DirectWrite, attempt: Optional[SentAttempt], sending: Sending, patience: Patience
+        self, write: DirectWrite, attempt: SentAttempt | None, sending: Sending, patience: Patience
     ) -> DirectOutcome:
         """Writes, or finds that the row has taken this operation already.
 
@@ -222,7 +223,7 @@ class DirectShard:
             if outcome is not None:
                 return outcome
 
-    def _write_here(self, write: DirectWrite, copies: Copies, sending: Sending, patience: Patience) -> Optional[DirectOutcome]:
+    def _write_here(self, write: DirectWrite, copies: Copies, sending: Sending, patience: Patience) -> DirectOutcome | None:
         """Returns None if the row is on another shard by now."""
         backoff = Backoff()
         while not patience.is_over():
@@ -244,7 +245,7 @@ class DirectShard:
         raise patience.timed_out(copies.may_arrive)
 
     @contextmanager
-    def connection_for_writes(self, waiting: Sequence[Patience]) -> Iterator[Optional[ShardConnection]]:
+    def connection_for_writes(self, waiting: Sequence[Patience]) -> Iterator[ShardConnection | None]:
         """Yields None if no connection is to be had just now."""
         with ExitStack() as held:
             for share in [self._writers_aside, self._writers] if waiting[0].set_aside else [self._writers]:
@@ -295,7 +296,7 @@ class DirectShard:
                 raise
             wait_for_company(len(reads), stopwatch.seconds)
 
-    def _read(self, map: MapSettings, reads: List[Read], awaits_lock: bool) -> None:
+    def _read(self, map: MapSettings, reads: list[Read], awaits_lock: bool) -> None:
         try:
             self._try_to_read(map, reads, awaits_lock)
         except RowLocked:
@@ -304,7 +305,7 @@ class DirectShard:
             for read in reads:
                 read.fail(error)
 
-    def _try_to_read(self, map: MapSettings, batch: List[Read], awaits_lock: bool) -> None:
+    def _try_to_read(self, map: MapSettings, batch: list[Read], awaits_lock: bool) -> None:
         stopwatch = Stopwatch()
         backoff = Backoff()
         reads = [read for read in batch if read.is_in_time() and not self._hand_over(map, read)]
@@ -367,7 +368,9 @@ class DirectShard:
             owner._read(map, [moved], awaits_lock=True)
         return True
 
-    def _columns(self, primary: ShardConnection, map: MapSettings, keys: List[Key], partitions: Sequence[int] = ()) -> Dict[Key, FoundColumn]:
+    def _columns(
+        self, primary: ShardConnection, map: MapSettings, keys: list[Key], partitions: Sequence[int] = ()
+    ) -> dict[Key, FoundColumn]:
         columns = (self.standbys.read(primary, map, keys, partitions) if len(keys) > _FEW else None) or {}
         # A standby also lacks or leaves out rows whose write waits for its commit.
         others = [key for key in keys if key not in columns]
@@ -376,7 +379,7 @@ class DirectShard:
             columns.update(by_key(primary.execute(statements.read(map, bool(partitions)), parameters)))
         return columns
 
-    def compact_schema(self, id: int, patience: Patience) -> Optional[Tuple[str, List[str], List[str]]]:
+    def compact_schema(self, id: int, patience: Patience) -> tuple[str, list[str], list[str]] | None:
         """Returns the type name, field names and field kinds, or None if the shard has no such schema. Raises RefusedError."""
         backoff = Backoff()
         while not patience.is_over():
@@ -407,7 +410,7 @@ class DirectShard:
         self.standbys.close()
         self._pool.close()
 
-    def _connection(self, *waiting: Patience, seconds: float = _CONNECT_PATIENCE) -> Optional[ShardConnection]:
+    def _connection(self, *waiting: Patience, seconds: float = _CONNECT_PATIENCE) -> ShardConnection | None:
         try:
             connection = self._pool.getconn(seconds)
         except PoolClosed:
@@ -429,7 +432,7 @@ class DirectShard:
 
     def _send(
         self, connection: ShardConnection, write: DirectWrite, copies: Copies, sending: Sending, patience: Patience
-    ) -> Optional[DirectOutcome]:
+    ) -> DirectOutcome | None:
         """None where it has to be sent again."""
         seal = copies.may_arrive
         asked = time.monotonic()
@@ -527,7 +530,7 @@ class DirectShard:
 
     def write_copies(
         self, connection: ShardConnection, sent: Sequence[SentCopy], time_limit: int, lock_limit: int, only_seal: bool = False
-    ) -> List[Reply]:
+    ) -> list[Reply]:
         """Sends one transaction, and returns a reply for each copy. The limits are in milliseconds. Raises psycopg.Error.
 
         If it only seals, the replies are those of a map that is left to the members.
@@ -568,10 +571,10 @@ class DirectShard:
         """Returns milliseconds, as members allow them (TimeLimits.java). A batch that needs longer is split, so it holds up no others."""
         return min(self._time_limit_millis, round(max(250, self._settings.socket_timeout * 50) + rows / 4 + size / 10_000))
 
-    def verdicts(self, connection: ShardConnection, sent: Sequence[SentCopy], replies: Sequence[Reply]) -> List[Verdict]:
+    def verdicts(self, connection: ShardConnection, sent: Sequence[SentCopy], replies: Sequence[Reply]) -> list[Verdict]:
         """If a row may have forgotten an attempt, the receipts decide. They know nothing of a direct copy whose answer was lost."""
-        found: Dict[int, Verdict] = {}
-        doubtful: List[SentCopy] = []
+        found: dict[int, Verdict] = {}
+        doubtful: list[SentCopy] = []
         for each, reply in zip(sent, replies):
             write, deadline = each.copy.write, each.copy.deadline
             found[write.id] = verdict(write, reply, deadline, each.copies.first_sent, self.max_skew, self._guard.enforced, each.spread)
@@ -584,7 +587,7 @@ class DirectShard:
                 found[id] = Verdict.WRITTEN if id in taken else Verdict.NEVER_TAKEN
         return [found[each.copy.write.id] for each in sent]
 
-    def _taken(self, connection: ShardConnection, doubtful: Sequence[SentCopy]) -> Optional[Set[int]]:
+    def _taken(self, connection: ShardConnection, doubtful: Sequence[SentCopy]) -> set[int] | None:
         """Returns the ids of the attempts that were accepted, or None if a shard cannot tell."""
         ids = [each.copy.write.id for each in doubtful]
         sent_at = forgotten_from(min(each.copies.first_sent for each in doubtful))
@@ -600,7 +603,7 @@ class DirectShard:
                 former._pool.putconn(to_former)
         return None if None in answers else {id for answer in answers for id in answer or ()}
 
-    def _receipts(self, connection: ShardConnection, ids: List[int], sent_at: int) -> Optional[List[int]]:
+    def _receipts(self, connection: ShardConnection, ids: list[int], sent_at: int) -> list[int] | None:
         try:
             row = connection.execute(statements.TAKEN_ATTEMPTS, {"ids": ids, "sent_at": sent_at}).fetchone()
         except psycopg.Error as failure:
@@ -608,7 +611,7 @@ class DirectShard:
             return None
         return row[0] if row else None
 
-    def settled(self, sent: SentCopy, reply: Reply, found: Verdict, patience: Patience) -> Optional[DirectOutcome]:
+    def settled(self, sent: SentCopy, reply: Reply, found: Verdict, patience: Patience) -> DirectOutcome | None:
         copies, deadline = sent.copies, sent.copy.deadline
         if found is Verdict.WRITTEN:
             if self._guard.enforced and not reply.durable:
@@ -636,7 +639,7 @@ class DirectShard:
         return None
 
 
-def _refuse(reads: List[Read], denial: Optional[Denial]) -> bool:
+def _refuse(reads: list[Read], denial: Denial | None) -> bool:
     """Returns whether there was a denial to end them with."""
     if denial:
         for read in reads:

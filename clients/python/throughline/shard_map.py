@@ -1,7 +1,7 @@
 """Which shard owns each partition: a table that every shard has, and standbys too."""
 
 import time
-from typing import Dict, List, Sequence
+from collections.abc import Sequence
 
 import psycopg
 
@@ -27,7 +27,7 @@ def first_routes(settings: Settings) -> Placement:
     """Asks one shard after the other, for connections.start-timeout. Raises SettingsError, or RefusedError for a user's login."""
     until = time.monotonic() + settings.start_timeout
     while True:
-        failures: List[str] = []
+        failures: list[str] = []
         for shard in settings.shards:
             try:
                 return _ask(settings, shard)
@@ -81,7 +81,7 @@ def _check_user_tables(settings: Settings, routes: Placement) -> None:
             )
 
 
-def _fixed(settings: Settings, partitions: Dict[str, Sequence[int]]) -> Placement:
+def _fixed(settings: Settings, partitions: dict[str, Sequence[int]]) -> Placement:
     if partitions.keys() != settings.shards.keys():
         raise SettingsError(
             f"{settings.file}: shards are {', '.join(settings.shards)}, and the grid was made with"

@@ -1,7 +1,5 @@
 """A semaphore that serves its callers in turn."""
 
-from __future__ import annotations
-
 import threading
 from collections import deque
 

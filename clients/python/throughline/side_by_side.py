@@ -3,25 +3,21 @@
 import threading
 import time
 from collections import deque
+from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Callable, Deque, Dict, Generic, Hashable, List, Optional, Tuple, TypeVar
 
 from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
 from throughline.futures import failed, started
 from throughline.operation import Operation, shown
 from throughline.outcomes import Outcome
 
-K = TypeVar("K", bound=Hashable)
-R = TypeVar("R")
-T = TypeVar("T")
-
 _LISTED_KEYS = 100
 
 
 @dataclass(frozen=True)
-class Call(Generic[R]):
+class Call[R]:
     """One of many.
 
     Attributes:
@@ -29,8 +25,8 @@ class Call(Generic[R]):
         withdraw: gives the call up, or returns False if it has begun out of turn.
     """
 
-    operation: Optional[Operation]
-    begin: Callable[[], "Future[R]"]
+    operation: Operation | None
+    begin: Callable[[], Future[R]]
     withdraw: Callable[[], bool] = field(default=lambda: True)
 
 
@@ -48,17 +44,17 @@ class Pace:
     patience: float
 
 
-def side_by_side(calls: Dict[K, Call[R]], pace: Pace, end: Callable[[Dict[K, "Future[R]"]], T]) -> "Future[T]":
+def side_by_side[K: Hashable, R, T](calls: dict[K, Call[R]], pace: Pace, end: Callable[[dict[K, Future[R]]], T]) -> Future[T]:
     """Ends when all have, with what is made of them then, in the order of the calls."""
     return _SideBySide(calls, pace, end).start()
 
 
-def answers(ended: Dict[K, "Future[R]"]) -> Dict[K, R]:
+def answers[K: Hashable, R](ended: dict[K, Future[R]]) -> dict[K, R]:
     """Raises the first of the errors, in the order of the calls."""
     return {key: future.result() for key, future in ended.items()}
 
 
-def all_written(ended: Dict[K, "Future[R]"]) -> Dict[K, R]:
+def all_written[K: Hashable, R](ended: dict[K, Future[R]]) -> dict[K, R]:
     """As answers, for writes. The call is refused only if none of them was stored."""
     errors = {key: error for key, future in ended.items() if (error := future.exception()) is not None}
     refused = [key for key, error in errors.items() if isinstance(error, RefusedError)]
@@ -77,33 +73,33 @@ def all_written(ended: Dict[K, "Future[R]"]) -> Dict[K, R]:
     ) from cause
 
 
-def _listed(keys: List[K]) -> str:
+def _listed[K: Hashable](keys: list[K]) -> str:
     more = f" and {len(keys) - _LISTED_KEYS} more" if len(keys) > _LISTED_KEYS else ""
     return ", ".join(map(shown, keys[:_LISTED_KEYS])) + more if keys else "none"
 
 
-def outcomes(ended: Dict[K, "Future[R]"]) -> Dict[K, Outcome[R]]:
+def outcomes[K: Hashable, R](ended: dict[K, Future[R]]) -> dict[K, Outcome[R]]:
     return {key: _outcome(future) for key, future in ended.items()}
 
 
-def _outcome(future: "Future[R]") -> Outcome[R]:
+def _outcome[R](future: Future[R]) -> Outcome[R]:
     error = future.exception()
     return Outcome(None, error) if isinstance(error, ThroughlineError) else Outcome(future.result(), None)
 
 
-class _SideBySide(Generic[K, R, T]):
-    def __init__(self, calls: Dict[K, Call[R]], pace: Pace, end: Callable[[Dict[K, "Future[R]"]], T]):
-        self._ended: Dict[K, Optional["Future[R]"]] = dict.fromkeys(calls)
+class _SideBySide[K: Hashable, R, T]:
+    def __init__(self, calls: dict[K, Call[R]], pace: Pace, end: Callable[[dict[K, Future[R]]], T]):
+        self._ended: dict[K, Future[R] | None] = dict.fromkeys(calls)
         self._left = len(calls)
         self._lock = threading.Lock()
         self._end = end
-        self._all: "Future[T]" = Future()
-        self._rows: Dict[str, _Row[K, R]] = {}
+        self._all: Future[T] = Future()
+        self._rows: dict[str, _Row[K, R]] = {}
         for key, call in calls.items():
             shard = call.operation.shard if call.operation else ""
             self._rows.setdefault(shard, _Row(pace, self._done)).add(key, call)
 
-    def start(self) -> "Future[T]":
+    def start(self) -> Future[T]:
         self._all.set_running_or_notify_cancel()
         if self._left == 0:
             self._all.set_result(self._end({}))
@@ -111,7 +107,7 @@ class _SideBySide(Generic[K, R, T]):
             row.start()
         return self._all
 
-    def _done(self, key: K, future: "Future[R]") -> None:
+    def _done(self, key: K, future: Future[R]) -> None:
         with self._lock:
             self._ended[key] = future
             self._left -= 1
@@ -123,13 +119,13 @@ class _SideBySide(Generic[K, R, T]):
             self._all.set_exception(error)
 
 
-class _Row(Generic[K, R]):
+class _Row[K: Hashable, R]:
     """The calls of one shard."""
 
-    def __init__(self, pace: Pace, done: Callable[[K, "Future[R]"], None]):
+    def __init__(self, pace: Pace, done: Callable[[K, Future[R]], None]):
         self._pace = pace
         self._done = done
-        self._waiting: Deque[Tuple[K, Call[R]]] = deque()
+        self._waiting: deque[tuple[K, Call[R]]] = deque()
         self._lock = threading.Lock()
         self._free = pace.at_once
         self._starting = False
@@ -172,14 +168,14 @@ class _Row(Generic[K, R]):
             "Try again when the shard has a primary and a quorum.",
         )
 
-    def _ended(self, key: K, begun: float, future: "Future[R]") -> None:
+    def _ended(self, key: K, begun: float, future: Future[R]) -> None:
         now = time.monotonic()
         if future.exception() is None or now - begun < self._pace.patience:
             self._sign_of_life = now
         self._leave(key, future)
         self._start_more()
 
-    def _leave(self, key: K, future: "Future[R]") -> None:
+    def _leave(self, key: K, future: Future[R]) -> None:
         with self._lock:
             self._free += 1
         self._done(key, future)

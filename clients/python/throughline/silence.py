@@ -2,18 +2,16 @@
 
 import time
 from collections.abc import Generator
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
-
-R = TypeVar("R")
 
 
 class SocketTimeout(psycopg.OperationalError):
     """The server was silent for too long. What was sent may still run."""
 
 
-def bounded(gen: Generator[Any, Any, R], seconds: float) -> Generator[Any, Any, R]:
+def bounded[R](gen: Generator[Any, Any, R], seconds: float) -> Generator[Any, Any, R]:
     """What drives it wakes it ten times a second with nothing in hand."""
     deadline = time.monotonic() + seconds
     try:

@@ -1,7 +1,5 @@
 """The standbys of one shard, for reads that can go to the primary as well."""
 
-from __future__ import annotations
-
 import itertools
 import threading
 import time

@@ -13,8 +13,8 @@ Text between <| and |> is kept only for a cache map with entry-ttl: row.
 import re
 from dataclasses import dataclass
 from enum import Enum
-from functools import lru_cache
-from typing import Any, Dict, List, Optional, Tuple
+from functools import cache
+from typing import Any
 
 from psycopg import sql
 
@@ -109,8 +109,8 @@ class Reply:
 
     taken: bool
     not_before: int
-    column: Optional[Column]
-    attempts: Tuple[int, ...]
+    column: Column | None
+    attempts: tuple[int, ...]
     now: int
     obstacle: Obstacle
     intercepted: bool
@@ -311,7 +311,7 @@ def conditional(map: MapSettings, kind: Kind) -> str:
     return _UPSERT_ONE + (_IF_ABSENT_OR_EXPIRED if map.rows_expire else _IF_ABSENT)
 
 
-@lru_cache(maxsize=None)
+@cache
 def read(map: MapSettings, checked: bool = False) -> sql.Composed:
     if checked:
         return read(map) + composed(map, _REQUIRE)
@@ -323,23 +323,23 @@ def _read(map: MapSettings) -> str:
     return _READ_SHARED.replace(" OFFSET 0", unexpired + " OFFSET 0") if map.shares_table else _READ + unexpired
 
 
-def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:
+def read_parameters(map: MapSettings, keys: list[Key]) -> dict[str, Any]:
     return {"maps": [map.name] * len(keys), "keys": keys}
 
 
-@lru_cache(maxsize=None)
-def read_on_standby(map: MapSettings, checked: bool = False) -> List[sql.Composed]:
+@cache
+def read_on_standby(map: MapSettings, checked: bool = False) -> list[sql.Composed]:
     further = composed(map, _NOT_EXPIRING + _ON_STANDBY)
     rows = verbatim(of_table(map, map.shape).read(further.as_string(None))) if map.shape else read(map) + further
     return [composed(map, _LOOK), rows + composed(map, _REQUIRE) if checked else rows]
 
 
-@lru_cache(maxsize=None)
+@cache
 def locker(map: MapSettings) -> sql.Composed:
     return verbatim(of_table(map, map.shape).locker()) if map.shape else composed(map, _LOCKER)
 
 
-@lru_cache(maxsize=None)
+@cache
 def lock_holders(map: MapSettings) -> sql.Composed:
     return composed(map, _LOCK_HOLDERS)
 

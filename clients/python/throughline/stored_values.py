@@ -1,7 +1,5 @@
 """Converts a column that was read from a shard into the application's value, without the help of a member."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Any
 

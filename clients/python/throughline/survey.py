@@ -1,7 +1,5 @@
 """Asks the other hosts of a shard for their timeline, so that a former primary is known as one."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence

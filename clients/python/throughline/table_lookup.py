@@ -3,8 +3,6 @@
 Members judge whether a table fits, and take its map out of service if it does not. The client repeats their rules for the key.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 import time

@@ -1,7 +1,5 @@
 """The settings of a map that names one of the user's own tables."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 

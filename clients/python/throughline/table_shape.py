@@ -1,7 +1,5 @@
 """One of the user's own tables, as PostgreSQL's catalog and throughline.yaml describe it together."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 # These types of key columns have no key format.

@@ -4,8 +4,6 @@ A write takes three statements. The first locks the key's row in throughline.row
 user's row if it was admitted. The third lets the guard remember the write if the row has taken it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from throughline.key_sql import OneColumn, SpeltColumns

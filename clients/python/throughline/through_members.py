@@ -1,11 +1,9 @@
 """Finishes the calls that a shard has turned back because their map has interceptors, which only members can run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Future
 from itertools import count
-from typing import Any, TypeVar
+from typing import Any
 
 from hazelcast.future import Future as CacheFuture
 
@@ -23,8 +21,6 @@ from throughline.notices import unknown
 from throughline.outcomes import Decision, Reading, ServedBy
 from throughline.running import INTERCEPTED, Running
 from throughline.timeouts import Timeouts
-
-R = TypeVar("R")
 
 # Other writers can meet a condition just after it has failed, but hardly so many times in a row.
 _TRIES = 30
@@ -82,7 +78,7 @@ class ThroughMembers:
         return call.start(lambda: self._cache.evict(key).continue_with(send))
 
 
-class _MemberCall(Running[R]):
+class _MemberCall[R](Running[R]):
     def __init__(self, route: Route, timeouts: Timeouts):
         super().__init__(route)
         self._timeouts = timeouts
@@ -127,7 +123,7 @@ class _MemberCall(Running[R]):
         self.fail(refusal)
 
 
-class _MemberWrite(_MemberCall[R]):
+class _MemberWrite[R](_MemberCall[R]):
     """A new attempt with a long deadline. If it fails, the shard seals it out and says whether the row has taken it."""
 
     _attempt: SentAttempt

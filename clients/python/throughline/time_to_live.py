@@ -1,12 +1,9 @@
 """An entry's time to live, as the milliseconds that are stored with its row. TimeToLive.java has the same rules."""
 
-from __future__ import annotations
-
 from datetime import timedelta
-from typing import Union
 
 # Seconds or a timedelta; None for a permanent entry.
-Ttl = Union[float, timedelta, None]  # noqa: UP007 - Python 3.9 evaluates an alias, and has no | for types.
+Ttl = float | timedelta | None
 
 PERMANENT = 0
 

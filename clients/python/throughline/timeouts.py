@@ -4,7 +4,7 @@ import logging
 import threading
 import time
 from collections import OrderedDict
-from typing import Callable
+from collections.abc import Callable
 
 _log = logging.getLogger("throughline")
 
@@ -14,7 +14,7 @@ class Timeouts:
 
     def __init__(self, seconds: float):
         self.seconds = seconds
-        self._due: "OrderedDict[Callable[[], None], float]" = OrderedDict()
+        self._due: OrderedDict[Callable[[], None], float] = OrderedDict()
         self._is_idle = False
         self._changed = threading.Condition()
         self._closed = False

@@ -1,18 +1,14 @@
 """How often operations ended in what, after how long, and in how many commits."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from throughline.errors import RefusedError
 from throughline.outcomes import ServedBy
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 
 class Timings:
@@ -55,11 +51,11 @@ class Commits:
                 self.total = self.total[0] + 1, self.total[1] + rows
 
 
-def timed_as(operation: str) -> Callable[[F], F]:
+def timed_as[F: Callable[..., Any]](operation: str) -> Callable[[F], F]:
     return lambda method: timed(method, operation)
 
 
-def timed(method: F, operation: str = "") -> F:
+def timed[F: Callable[..., Any]](method: F, operation: str = "") -> F:
     """For a method of an object with ``timings``, which returns an operation's future."""
 
     @wraps(method)

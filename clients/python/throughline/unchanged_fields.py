@@ -1,7 +1,5 @@
 """Keeps a value that was read and put back from changing its row. UnchangedFields.java explains the SQL."""
 
-from __future__ import annotations
-
 from throughline.table_shape import TableColumn, TableShape, identifier, literal
 
 _LOSING = {"float4", "float8", "numeric", "json", "jsonb", ""}

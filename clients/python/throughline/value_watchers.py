@@ -1,7 +1,5 @@
 """Whether anything in the database must see each value that is written to a map's table. ValueWatchers.java explains the query."""
 
-from __future__ import annotations
-
 import math
 import time
 

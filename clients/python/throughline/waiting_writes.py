@@ -1,7 +1,5 @@
 """Bounds the single writes that wait for an earlier write of their key."""
 
-from __future__ import annotations
-
 import threading
 from collections import Counter
 

@@ -1,18 +1,14 @@
 """Lets asyncio's tasks wait for operations that end on other threads."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time
 from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from throughline.loop_lag import LOOP_LAG
-
-T = TypeVar("T")
 
 
 class Wakeups:
@@ -26,11 +22,11 @@ class Wakeups:
         self._lock = threading.Lock()
         self._due: dict[asyncio.AbstractEventLoop, list[tuple[asyncio.Future[Any], Any, BaseException | None]]] = {}
 
-    def pass_on(self, operation: Future[T], waiter: asyncio.Future[T]) -> None:
+    def pass_on[T](self, operation: Future[T], waiter: asyncio.Future[T]) -> None:
         """Other tasks get a turn even if the operation has ended already. Cancelling the waiter leaves the operation alone."""
         operation.add_done_callback(partial(self._ended, waiter))
 
-    def _ended(self, waiter: asyncio.Future[T], operation: Future[T]) -> None:
+    def _ended[T](self, waiter: asyncio.Future[T], operation: Future[T]) -> None:
         loop, error = waiter.get_loop(), operation.exception()
         outcome = waiter, operation.result() if error is None else None, error
         with self._lock:

@@ -3,8 +3,6 @@
 A ThreadPoolExecutor refuses all work from that moment on, although the application's other threads may run for days.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import threading
@@ -13,11 +11,8 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
-from typing import TypeVar
 
 from throughline import main_thread
-
-T = TypeVar("T")
 
 
 class WorkersClosed(Exception):
@@ -43,7 +38,7 @@ class Workers:
         # Python calls this after the last thread that is not a daemon has ended.
         atexit.register(self._wait_until_idle)
 
-    def submit(self, work: Callable[[], T]) -> Future[T]:
+    def submit[T](self, work: Callable[[], T]) -> Future[T]:
         """Queues the work. Cancelling the future withdraws it, unless it has started. Raises WorkersClosed."""
         future: Future[T] = Future()
         with self._has_work:
@@ -93,7 +88,7 @@ class Workers:
                 self._is_idle.wait_for(lambda: self._unfinished == 0)
 
 
-def on_new_thread(work: Callable[[], T], name: str) -> Future[T]:
+def on_new_thread[T](work: Callable[[], T], name: str) -> Future[T]:
     """Runs the work on a thread of its own, or on the caller's if Python can start no thread."""
     future: Future[T] = Future()
     try:
@@ -103,7 +98,7 @@ def on_new_thread(work: Callable[[], T], name: str) -> Future[T]:
     return future
 
 
-def _complete(future: Future[T], work: Callable[[], T]) -> None:
+def _complete[T](future: Future[T], work: Callable[[], T]) -> None:
     if future.set_running_or_notify_cancel():
         try:
             future.set_result(work())

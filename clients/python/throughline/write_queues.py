@@ -5,8 +5,6 @@ split into parts that are sent beside the queue, until the row at fault is alone
 which knows how to wait for a lock and what to tell the caller.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import Counter, deque

@@ -1,7 +1,5 @@
 """Puts the statements of a direct write together, each with its parameters. The texts are in statements.py and table_statements.py."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import Any, NamedTuple

@@ -5,14 +5,13 @@ The known keys, their defaults and their bounds come from declared_keys.py.
 
 import difflib
 import re
+from collections.abc import Collection, Iterator, Sequence
 from enum import Enum
-from typing import Any, Collection, Dict, Iterator, List, Optional, Sequence, Tuple, Type, TypeVar
+from typing import Any
 
 import yaml
 
 from throughline.declared_keys import KEYS
-
-_E = TypeVar("_E", bound=Enum)
 
 # Earlier releases had these keys. They are accepted and ignored, as by the members.
 _RETIRED = {"strict-lease"}
@@ -22,7 +21,7 @@ _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 
 
 class Section:
-    def __init__(self, problems: List[str], path: str, node: Optional[yaml.Node], line: int = 1, declared: str = ""):
+    def __init__(self, problems: list[str], path: str, node: yaml.Node | None, line: int = 1, declared: str = ""):
         """`declared` is what the paths of its keys start with in KEYS."""
         self._problems = problems
         self._path = path
@@ -30,8 +29,8 @@ class Section:
         self._declared = declared
         self._nodes = self._read(node)
 
-    def _read(self, node: Optional[yaml.Node]) -> Dict[str, yaml.Node]:
-        nodes: Dict[str, yaml.Node] = {}
+    def _read(self, node: yaml.Node | None) -> dict[str, yaml.Node]:
+        nodes: dict[str, yaml.Node] = {}
         if node is None or node.tag == "tag:yaml.org,2002:null":
             return nodes
         if not isinstance(node, yaml.MappingNode):
@@ -44,18 +43,18 @@ class Section:
             nodes[key] = value
         return nodes
 
-    def names(self) -> List[str]:
+    def names(self) -> list[str]:
         """The keys that stand in it, for a block whose keys are names."""
         return list(self._nodes)
 
     def has(self, key: str) -> bool:
         return key in self._nodes
 
-    def section(self, key: str) -> "Section":
+    def section(self, key: str) -> Section:
         declared = self._declared + (key if self._declared + key in KEYS and "." not in key else "*")
         return Section(self._problems, self._name(key), self._nodes.get(key), self._line, declared + ".")
 
-    def text(self, key: str, default: Optional[str] = None) -> str:
+    def text(self, key: str, default: str | None = None) -> str:
         node = self._scalar(key)
         return self._default(key, default) if node is None else str(node.value)
 
@@ -65,7 +64,7 @@ class Section:
             self._problem(node, key, f"is {node.value}, which has not the form {form}")
         return default if node is None else str(node.value)
 
-    def choice(self, key: str, default: Optional[str] = None, choices: Optional[Sequence[str]] = None) -> str:
+    def choice(self, key: str, default: str | None = None, choices: Sequence[str] | None = None) -> str:
         node = self._scalar(key)
         if node is None:
             return self._default(key, default)
@@ -74,7 +73,7 @@ class Section:
             self._problem(node, key, f"is {node.value} where one of {', '.join(allowed)} is expected")
         return str(node.value)
 
-    def member(self, key: str, kind: Type[_E], default: Optional[_E] = None) -> _E:
+    def member[E: Enum](self, key: str, kind: type[E], default: E | None = None) -> E:
         """Accepts only what the enum has, because the client can handle nothing else."""
         members = {member.value: member for member in kind}
         chosen = self.choice(key, default.value if default else None, list(members))
@@ -86,7 +85,7 @@ class Section:
             self.problem(key, f"is {text} where true or false is expected")
         return text.lower() == "true"
 
-    def number(self, key: str, default: Optional[int] = None) -> int:
+    def number(self, key: str, default: int | None = None) -> int:
         low, high = self._facts(key)["bounds"]
         default = int(self._facts(key)["default"]) if default is None else default
         node = self._scalar(key)
@@ -118,7 +117,7 @@ class Section:
             self._problem(node, key, f"is {node.value}, which is outside {low:g}s to {high:g}s")
         return seconds
 
-    def texts(self, key: str) -> Iterator[Tuple[str, str]]:
+    def texts(self, key: str) -> Iterator[tuple[str, str]]:
         """Each text of a list, with the name of its place."""
         node = self._nodes.get(key)
         if not isinstance(node, yaml.SequenceNode) or not node.value:
@@ -130,7 +129,7 @@ class Section:
             else:
                 self._problem(item, f"{key}[{index}]", "is no text")
 
-    def one_or_more(self, key: str) -> List[str]:
+    def one_or_more(self, key: str) -> list[str]:
         """The text at this key, or the texts of a list there. It is empty if the key is absent."""
         if isinstance(self._nodes.get(key), yaml.SequenceNode):
             return [text for _, text in self.texts(key)]
@@ -149,14 +148,14 @@ class Section:
     def problem(self, key: str, what: str) -> None:
         self._problem(self._nodes.get(key.split("[")[0]), key, what)
 
-    def _problem(self, node: Optional[yaml.Node], key: str, what: str) -> None:
+    def _problem(self, node: yaml.Node | None, key: str, what: str) -> None:
         line = self._line if node is None else node.start_mark.line + 1
         self._problems.append(f"line {line}, {self._name(key)}: {what}")
 
     def _name(self, key: str) -> str:
         return ".".join(part for part in (self._path, key) if part) or "the file"
 
-    def _scalar(self, key: str) -> Optional[yaml.ScalarNode]:
+    def _scalar(self, key: str) -> yaml.ScalarNode | None:
         node = self._nodes.get(key)
         if node is None or node.tag == "tag:yaml.org,2002:null":
             return None
@@ -165,10 +164,10 @@ class Section:
             return None
         return node
 
-    def _facts(self, key: str) -> Dict[str, Any]:
+    def _facts(self, key: str) -> dict[str, Any]:
         return KEYS[self._declared + key]
 
-    def _default(self, key: str, default: Optional[str]) -> str:
+    def _default(self, key: str, default: str | None) -> str:
         found = self._facts(key).get("default") if default is None else default
         if found is None:
             self._problem(None, key, "is missing")
