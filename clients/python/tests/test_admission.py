@@ -103,6 +103,6 @@ def test_a_waiting_put_keeps_its_value_and_its_place(resilient: throughline.Resi
 
 def test_a_waiting_put_continues_if_its_task_is_cancelled(resilient: throughline.ResilientGrid, key: str, monkeypatch: pytest.MonkeyPatch):
     fall_behind(monkeypatch)
-    with pytest.raises(asyncio.TimeoutError):
+    with pytest.raises(TimeoutError):
         asyncio.run(asyncio.wait_for(resilient.async_map("kv").put(key, "v"), 0.05))
     assert resilient.map("kv").get(key).value == "v"

@@ -60,7 +60,7 @@ def test_an_operation_may_end_after_its_loop_and_the_next_loop_is_woken(caplog: 
     async def wait(seconds: float) -> str:
         return await asyncio.wait_for(waiter_of(wakeups, operation), seconds)
 
-    with pytest.raises(asyncio.TimeoutError):
+    with pytest.raises(TimeoutError):
         asyncio.run(wait(0))
     operation.set_result("late")
     assert asyncio.run(wait(60)) == "late"

@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterator
-from concurrent.futures import Future, TimeoutError
+from concurrent.futures import Future
 from dataclasses import replace
 from typing import Any
 from uuid import uuid4

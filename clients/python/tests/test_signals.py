@@ -138,8 +138,6 @@ def test_a_map_of_objects_works_after_each_interrupted_call(patient_grid: throug
     interrupt_often(lambda: objects.put(key, SimpleNamespace(numbers=list(range(50)))), check)
 
 
-# Python 3.10 also runs a handler between the call of a coroutine and its await. The call has then not begun.
-@pytest.mark.filterwarnings("ignore:coroutine 'AsyncResilientMap._call' was never awaited")
 def test_a_later_event_loop_works_after_an_interrupted_task(patient_grid: throughline.ResilientGrid, key: str):
     kv, later = patient_grid.async_map("kv"), asyncio.new_event_loop()
     loop, calls = asyncio.new_event_loop(), [kv.put(key, "a")]

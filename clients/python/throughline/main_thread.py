@@ -36,14 +36,7 @@ class _StandIn:
     def take(self, work: Callable[[], object]) -> None:
         # threading.Thread.start has several steps. If two threads start here, the second one ends at once.
         if not self._serving.locked():
-            try:
-                _thread.start_new_thread(self._serve, ())
-            except RuntimeError:
-                # Python 3.12.0 to 3.12.2 start no thread after the main thread has returned.
-                if threading.main_thread().is_alive():
-                    raise
-                work()
-                return
+            _thread.start_new_thread(self._serve, ())
         self._work.put(work)
 
     def _serve(self) -> None:
@@ -141,7 +134,7 @@ def aside[R](work: Callable[[], R]) -> Answer[R]:
     def start() -> None:
         try:
             threading.Thread(target=run, name="throughline-call", daemon=True).start()
-        except RuntimeError:  # As in _StandIn.take.
+        except RuntimeError:  # The process is at its limit of threads.
             run()
 
     hand_over(run if sys.is_finalizing() else start)

@@ -101,7 +101,7 @@ class MemberWait:
         return client
 
     def _watch(self, client: HazelcastClient) -> None:
-        """Hazelcast calls its manager's `_connect` for each try of an address, once the client can be shut down (5.5 to 5.7)."""
+        """Hazelcast calls its manager's `_connect` for each try of an address, once the client can be shut down (5.7)."""
         manager: Any = client._connection_manager
         connect = manager._connect
 

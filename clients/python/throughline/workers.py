@@ -33,7 +33,7 @@ class Workers:
         self._threads = 0
         self._closed = False
         self._process = os.getpid()
-        # One thread starts now, because Python 3.12.0 to 3.12.2 start none after the main thread has returned.
+        # One thread starts now, so that submit can rely on it when the process is at its limit of threads.
         self._add_thread()
         # Python calls this after the last thread that is not a daemon has ended.
         atexit.register(self._wait_until_idle)
