@@ -48,7 +48,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
         lambda kv, key: kv.remove_if_same(key, "another"),
         {ABSENT: (False, 0, 1), COLD: (False, 0, 1), WARM: (False, 0, 1)},
     ),
-    ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 1), COLD: (None, 1, 1), WARM: (None, 1, 0)}),
+    ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
     ("evict", lambda kv, key: kv.evict(key), {ABSENT: (False, 0, 0), COLD: (False, 0, 0), WARM: (True, 0, 0)}),
     ("set_ttl", lambda kv, key: kv.set_ttl(key, 0), {ABSENT: (False, 0, 1), COLD: (True, 0, 1), WARM: (True, 0, 1)}),
     ("put_transient", lambda kv, key: kv.put_transient(key, "new"), {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 0, 0)}),
