@@ -14,7 +14,7 @@ final class UnlistedObjects implements ObjectLists.Filter {
 
     private static final String OUR_PREFIX = "throughline-";
 
-    /** The Node.js client throws a TypeError for any other service (5.6.0, {@code ProxyManager}). Python's client skips those that it lacks. */
+    /** The Node.js client throws a TypeError for any other service (5.7.0, {@code ProxyManager}). Python's client skips those that it lacks. */
     private static final Set<String> OF_NODE_JS = Set.of(
             "hz:impl:flakeIdGeneratorService",
             "hz:impl:listService",
