@@ -148,7 +148,7 @@ class StoreCallsTest {
                         answers(false, 0, 1),
                         answers(false, 0, 1)),
                 new Documented(
-                        "delete", silent(IMap::delete), answers(null, 1, 1), answers(null, 1, 1), answers(null, 1, 0)));
+                        "delete", silent(IMap::delete), answers(null, 1, 0), answers(null, 1, 0), answers(null, 1, 0)));
     }
 
     private static Stream<Documented> memoryOnly() {
