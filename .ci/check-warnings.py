@@ -12,12 +12,17 @@ from pathlib import Path
 # Error Prone has added or widened these checks since the version that this commit was linted with.
 EARLIER_COMMIT = "c83e99e6"
 NEWER_CHECKS = {
+    "AnnotateFormatMethod",
     "BoxingComparator",
     "ExposedPrivateType",
     "IfChainToSwitch",
     "InlineFormatString",
+    "JUnitMethodInvoked",
+    "JdkObsolete",
+    "ListRemoveAmbiguous",
     "MixedMutabilityReturnType",
     "NotJavadoc",
+    "PreferCharsetOverload",
     "ReferenceEquality",
     "UnnamedVariable",
 }

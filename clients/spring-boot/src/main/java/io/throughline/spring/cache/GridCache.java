@@ -136,13 +136,17 @@ final class GridCache implements Cache {
     private <T> CompletionStage<T> writeAsync(Object key, T result, Invocation call) {
         if (call.transaction() != null) {
             // The transaction may have committed already, and the write then blocks.
-            return CompletableFuture.runAsync(() -> write(key, result, call), Thread::startVirtualThread).thenApply(done -> result);
+            return CompletableFuture.runAsync(() -> write(key, result, call), Thread::startVirtualThread)
+                    .thenApply(done -> result);
         }
         return values.stored(result, call.caller())
-                .map(value -> rows.putAsync(keyOf(key), value).thenApplyAsync(done -> {
-                    meters.puts().increment();
-                    return result;
-                }, Thread::startVirtualThread))
+                .map(value -> rows.putAsync(keyOf(key), value)
+                        .thenApplyAsync(
+                                done -> {
+                                    meters.puts().increment();
+                                    return result;
+                                },
+                                Thread::startVirtualThread))
                 .orElseGet(() -> CompletableFuture.completedFuture(result));
     }
 
