@@ -9,9 +9,11 @@ import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
+import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.internal.CodedMessage;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,17 @@ public final class NestedWrites {
                 return StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()
                         ? decide((GridRecordStore) recordStore, key, super::call)
                         : super.call();
+            }
+
+            @Override
+            public boolean shouldBackup() {
+                return mapContainer.getTotalBackupCount() > 0;
+            }
+
+            // The backups get the result, for the reason that Backups gives.
+            @Override
+            public Operation getBackupOperation() {
+                return Backups.copiesOf(List.of(key), recordStore).getFirst();
             }
         };
     }

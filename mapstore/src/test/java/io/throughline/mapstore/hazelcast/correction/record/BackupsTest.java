@@ -98,9 +98,17 @@ class BackupsTest {
                         "executeOnKeys", (map, key) -> map.executeOnKeys(Set.of(key), ADDS_ONE),
                         "executeOnEntries",
                                 (map, key) -> map.executeOnEntries(ADDS_ONE, Predicates.equal("__key", key)),
-                        "without a backup processor", (map, key) -> map.executeOnKey(key, new AddsOnTheOwnerOnly())),
+                        "without a backup processor", (map, key) -> map.executeOnKey(key, new AddsOnTheOwnerOnly()),
+                        "called by a processor", (_, key) -> executeNested(key, ADDS_ONE),
+                        "called by a processor, without a backup processor",
+                                (_, key) -> executeNested(key, new AddsOnTheOwnerOnly())),
                 () -> backups().forEach(backup -> Partitions.expire(backup, key)),
                 "6");
+    }
+
+    private void executeNested(String key, EntryProcessor<String, String, ?> processor) {
+        IMap<String, String> inside = grid.ownersOf(key).getFirst().getMap("kv");
+        inside.executeOnKey(Partitions.neighbourOf(client, key), _ -> inside.executeOnKey(key, processor));
     }
 
     @TestFactory
