@@ -61,10 +61,20 @@ final class ChangesDuringFill extends EntryAdapter<Object, Object> {
         synchronized (this) {
             filled = true;
             if (exists) {
-                changed.forEach((partition, keys) -> repairs.rowsChanged(map, partition, keys));
+                changed.forEach(this::repair);
             }
         }
         onEnd.run();
+    }
+
+    private void repair(int partition, Collection<Data> keys) {
+        SentEntries sent = SentEntries.follow(cache, partition);
+        if (keys.size() > QueryCacheRepairs.MOST_KEYS) {
+            sent.reset(false);
+        } else {
+            sent.doubt(keys);
+        }
+        repairs.rowsChanged(map, partition, keys);
     }
 
     @Override
@@ -78,7 +88,7 @@ final class ChangesDuringFill extends EntryAdapter<Object, Object> {
             return;
         }
         if (filled) {
-            repairs.rowsChanged(map, partition, keys); // An event can arrive late.
+            repair(partition, keys); // An event can arrive late.
             return;
         }
         Set<Data> known = changed.computeIfAbsent(partition, absent -> new HashSet<>());

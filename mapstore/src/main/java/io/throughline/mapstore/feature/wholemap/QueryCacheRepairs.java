@@ -180,9 +180,9 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     }
 
     /**
-     * No scan finds the keys that are gone, so the query caches first forget the stale partitions. Hazelcast's own evictAll makes them do
-     * that. For each partition, a client then walks through all entries of each cache, and its listeners wait meanwhile (5.7.0,
-     * {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
+     * No scan finds the keys that are gone, so the keys that were sent are read again. Where those are unknown, the query caches first
+     * forget the partition. Hazelcast's own evictAll makes them do that. For each partition, a client then walks through all entries of each
+     * cache, and its listeners wait meanwhile (5.7.0, {@code SubscriberAccumulatorHandler}). So only what has failed is repeated.
      */
     private void repair(String map, Set<Integer> partitions, Set<Integer> stale) {
         if (!calls.seesRows(map)) {
@@ -199,6 +199,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
         var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))
                 .thenRunAsync(
                         () -> calls.call(map, rows -> {
+                            stale.removeIf(partition -> republishSentKeys(new Place(map, partition)));
                             forget(map, stale);
                             return rows.onShards(partitions, share -> {
                                 republishAll(rows, share.partitions());
@@ -213,6 +214,23 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
                         fill(map, unfilled);
                     }
                 });
+    }
+
+    /** Returns false if it is unknown which keys a query cache has. {@link QueryCacheChecks} sees to one that is still being filled. */
+    private boolean republishSentKeys(Place place) {
+        Set<Data> keys = new HashSet<>();
+        for (var cache : RepublishOperation.publishersOf(place.map(), context)) {
+            SentEntries sent = SentEntries.behind(cache.getOrNull(place.partition()));
+            if (sent != null && sent.isExact()) {
+                keys.addAll(sent.keys());
+            } else if (cache.getInfo().isPublishable()) {
+                return false;
+            }
+        }
+        if (!keys.isEmpty()) {
+            republishOrNote(place, List.copyOf(keys)).join();
+        }
+        return true;
     }
 
     /** Empties the set if it succeeds. */

@@ -39,7 +39,7 @@ final class RepublishOperation extends LocalOperation {
     private final Runnable beforeEvents;
     private final Map<Data, Data> values = new HashMap<>();
 
-    /** @param onlyDifferences whether to leave out what a query cache has been sent already */
+    /** @param onlyDifferences whether to leave out the keys of which it is unknown whether their values have changed */
     RepublishOperation(String map, List<Data> doubted, boolean onlyDifferences, Runnable beforeEvents) {
         super(map);
         this.beforeEvents = beforeEvents;
@@ -100,7 +100,7 @@ final class RepublishOperation extends LocalOperation {
             if (onlyDifferences && !cache.getInfo().isPublishable()) {
                 continue;
             }
-            SentEntries sent = onlyDifferences ? sentTo(cache) : null;
+            SentEntries sent = onlyDifferences ? sentTo(cache) : comparable(cache);
             Predicate<QueryableEntry> filter = filterOf(cache, mapServiceContext, this::warn);
             for (Data key : doubted) {
                 Data value = values.get(key);
@@ -114,6 +114,13 @@ final class RepublishOperation extends LocalOperation {
                 }
             }
         }
+    }
+
+    /** Returns null if the query cache must be sent every row, because nobody knows which values it has. */
+    private @Nullable SentEntries comparable(PartitionAccumulatorRegistry cache) {
+        SentEntries sent = SentEntries.behind(cache.getOrNull(getPartitionId()));
+        boolean knowsValues = cache.getInfo().isPublishable() && cache.getInfo().isIncludeValue();
+        return knowsValues && sent != null && sent.isExact() ? sent : null;
     }
 
     /** The successor of a lost owner cannot name the keys that are gone, so it has the query cache forget the partition. */

@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +138,20 @@ final class SentEntries implements InvocationHandler {
             }
         }
         return held != (value != null && matches.getAsBoolean());
+    }
+
+    /** Makes these keys differ from any row, because nobody knows what the query cache has of them. */
+    synchronized void doubt(Collection<Data> keys) {
+        keys.forEach(key -> put(key, null));
+    }
+
+    /** Returns whether these are all entries that the query cache has of the partition. */
+    synchronized boolean isExact() {
+        return complete && keepsKeys;
+    }
+
+    synchronized List<Data> keys() {
+        return List.copyOf(entries.keySet());
     }
 
     synchronized boolean has(Data key) {

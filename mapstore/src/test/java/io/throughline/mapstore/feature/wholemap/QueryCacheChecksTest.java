@@ -33,6 +33,7 @@ class QueryCacheChecksTest {
 
     private static final String MAPS = """
               notes: {value-format: text, whole-map-calls: stored}
+              copies: {value-format: text, whole-map-calls: stored}
               "app-*": {value-format: text, semantics: plain, schema: app}
               prices: {table: public.prices, key-column: id, shard: shard-1, value-format: json, whole-map-calls: stored}
             """;
@@ -114,6 +115,25 @@ class QueryCacheChecksTest {
                         "ADDED enters",
                         "REMOVED deleted",
                         "ADDED inserted"));
+    }
+
+    @Test
+    void an_eviction_tells_a_query_cache_only_of_the_rows_that_have_changed() {
+        IMap<String, String> map = client.getMap("copies");
+        map.putAll(Map.of("same", "old", "evicted", "old", "updated", "old", "deleted", "old"));
+        QueryCache<String, String> cache = map.getQueryCache("all", Predicates.alwaysTrue(), true);
+        await().until(() -> cache.size() == 4);
+        List<String> heard = eventsOf(cache);
+        awaitEndOfFill();
+
+        map.evict("evicted");
+        onShards(
+                "UPDATE copies.entries SET value = 'new' WHERE key = 'updated'; DELETE FROM copies.entries WHERE key = 'deleted'");
+        map.evictAll();
+
+        awaitEntries(cache, Map.of("same", "old", "evicted", "old", "updated", "new"));
+        await().during(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(heard).containsExactlyInAnyOrder("UPDATED updated", "REMOVED deleted"));
     }
 
     @Test
