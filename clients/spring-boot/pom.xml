@@ -9,7 +9,7 @@
   </parent>
   <artifactId>throughline-spring-boot-starter</artifactId>
   <name>Throughline Spring Boot starter</name>
-  <description>The grid in an application of Spring Boot 3.2 to 4: as a client or a member, with health, metrics and caches.</description>
+  <description>The grid in an application of Spring Boot 3.4.4 to 4: as a client or a member, with health, metrics and caches.</description>
 
   <properties>
     <module.internal>false</module.internal>

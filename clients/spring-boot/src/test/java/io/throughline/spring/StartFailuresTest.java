@@ -86,10 +86,10 @@ class StartFailuresTest {
 
     @Test
     void a_boot_before_3_2() {
-        Stream.of("3.2.0", "3.10.1", "4.0.0-M1", null).forEach(BootVersion::check);
+        Stream.of("3.4.4", "3.4.13", "3.5.0", "3.10.1", "4.0.0-M1", null).forEach(BootVersion::check);
 
-        for (String old : List.of("2.7.18", "3.0.13", "3.1.12")) {
-            assertThatThrownBy(() -> BootVersion.check(old)).hasMessageContainingAll(old, "needs 3.2 or newer");
+        for (String old : List.of("2.7.18", "3.0.13", "3.3.13", "3.4.3")) {
+            assertThatThrownBy(() -> BootVersion.check(old)).hasMessageContainingAll(old, "needs 3.4.4 or newer");
         }
     }
 

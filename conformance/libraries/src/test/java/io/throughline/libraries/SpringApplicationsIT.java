@@ -49,40 +49,34 @@ class SpringApplicationsIT {
     @Test
     @Tag("slow")
     void the_oldest_boot_keeps_its_libraries_and_its_behaviour() throws Exception {
-        addStarter("3.2.12", "web");
+        addStarter("3.4.4", "web,flyway-10");
     }
 
     @ParameterizedTest
     @Tag("soak")
     @CsvSource(
             delimiter = ' ',
-            value = {
-                "3.4.13 web,flyway-10",
-                "3.5.16 web,flyway-10",
-                "4.2.1 web,flyway-10,boot-4",
-                "3.2.12 databind",
-                "4.2.1 !web"
-            })
+            value = {"3.5.16 web,flyway-10", "4.2.1 web,flyway-10,boot-4", "3.4.4 databind", "4.2.1 !web"})
     void another_boot_keeps_its_libraries_and_its_behaviour(String boot, String profiles) throws Exception {
         addStarter(boot, profiles);
     }
 
     @Test
     @Tag("soak")
-    void a_boot_before_3_2_is_refused_with_the_version_that_it_needs() throws Exception {
-        Shop shop = Shop.build(folder, "2.7.18", "web");
+    void an_older_boot_is_refused_with_the_version_that_it_needs() throws Exception {
+        Shop shop = Shop.build(folder, "3.3.13", "web,flyway-10");
 
         try (Run run = shop.start("after", Site.create("own", folder, server), "--throughline.mode=member")) {
             assertThat(run.output())
-                    .contains("APPLICATION FAILED TO START", "Spring Boot 2.7.18", "needs 3.2 or newer")
-                    .doesNotContain("NoSuchMethodError");
+                    .contains("APPLICATION FAILED TO START", "Spring Boot 3.3.13", "needs 3.4.4 or newer")
+                    .doesNotContain("Unsupported class file");
         }
     }
 
     @Test
     @Tag("soak")
     void caches_refuse_a_jackson_that_is_too_old_with_the_version_that_they_need() throws Exception {
-        Shop shop = Shop.build(folder, "3.2.12", "old-databind");
+        Shop shop = Shop.build(folder, "3.4.4", "old-databind");
 
         try (Run run = shop.start(
                 "after",
@@ -157,7 +151,7 @@ class SpringApplicationsIT {
                 .isEmpty();
     }
 
-    /** The cache configurations of Boot 3.2 come with a bean named java.lang.Object. */
+    /** The cache configurations of older Boots come with a bean named java.lang.Object. */
     private static Set<String> withoutCaches(Set<String> facts) {
         return facts.stream()
                 .filter(fact -> !fact.matches("(bean|configuration) .*[cC]ache.*|bean java.lang.Object"))

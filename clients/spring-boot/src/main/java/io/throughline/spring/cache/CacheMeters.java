@@ -20,7 +20,7 @@ record CacheMeters(Counter hits, Counter misses, Counter puts, Counter evictions
                 counter(registry, "cache.evictions", tags));
     }
 
-    /** The Micrometer of Spring Boot 3.2 lacks the overload that takes {@link Tags}. */
+    /** The Micrometer of Spring Boot 3.4 lacks the overload that takes {@link Tags}. */
     private static Counter counter(MeterRegistry registry, String name, Iterable<Tag> tags) {
         return registry.counter(name, tags);
     }

@@ -17,8 +17,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the {@link CacheTransaction} of the current thread. Many applications lack spring-tx, and its callbacks for savepoints exist only
- * from Spring 6.2 on, so this class uses it by reflection. Thread-safe.
+ * Finds the {@link CacheTransaction} of the current thread. Many applications lack spring-tx, so this class uses it by
+ * reflection. Thread-safe.
  */
 final class SpringTransactions {
 
