@@ -28,8 +28,9 @@ class CommonPoolTest {
     @Test
     void the_answers_of_members_take_no_task_of_the_common_pool(GridDatabase database) {
         Executor hazelcasts = ConcurrencyUtil.getDefaultAsyncExecutor();
-        Path settings = database.settings(database.yaml() + TestClient.PATIENT);
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
+            // The member's start would overwrite this file.
+            Path settings = database.settings(database.yaml() + TestClient.PATIENT);
             HazelcastInstance client = grid.newClient();
             try (ResilientGrid resilient = ResilientGrid.open(client, settings, new SimpleMeterRegistry())) {
                 ResilientMap<String> kv = resilient.map("kv");
