@@ -31,12 +31,14 @@ final class QueryCacheHandover implements MigrationAwareService, CoreService {
     static final String SERVICE_NAME = "throughline:query-caches";
 
     private final MapServiceContext context;
+    private final QueryCacheRepairs repairs;
 
     /** For each migrating partition, what each query cache was sent, by the cache's ID. */
     private final Map<Integer, Map<String, byte[]>> migrating = new ConcurrentHashMap<>();
 
-    QueryCacheHandover(MapServiceContext context) {
+    QueryCacheHandover(MapServiceContext context, QueryCacheRepairs repairs) {
         this.context = context;
+        this.repairs = repairs;
     }
 
     private List<PartitionAccumulatorRegistry> caches() {
@@ -53,7 +55,7 @@ final class QueryCacheHandover implements MigrationAwareService, CoreService {
         Map<String, byte[]> ofCaches = new HashMap<>();
         for (PartitionAccumulatorRegistry cache : caches()) {
             SentEntries sent = SentEntries.behind(cache.getOrNull(event.getPartitionId()));
-            if (sent != null && sent.isComplete()) {
+            if (sent != null && sent.isComplete() && !repairs.isFilling(cache)) {
                 ofCaches.put(cache.getInfo().getCacheId(), sent.toBytes());
             }
         }

@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.EvictAllOperationFactory;
+import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.batch.ShardLanes;
@@ -116,6 +117,11 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
         }
     }
 
+    /** Returns whether the rows of a new query cache may still overwrite newer events, or those keys are not yet marked for repair. */
+    boolean isFilling(PartitionAccumulatorRegistry cache) {
+        return !cache.getInfo().isPublishable() || fills.containsKey(cache);
+    }
+
     private void tellFills(String map, int partition, List<Data> keys) {
         fills.values().forEach(fill -> fill.note(map, partition, keys));
     }
@@ -161,7 +167,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
                 repair(place, List.copyOf(doubt.keys));
             }
         }
-        whole.forEach((map, partitions) -> repair(map, partitions, stale.getOrDefault(map, Set.of())));
+        whole.forEach((map, partitions) -> repair(map, partitions, stale.getOrDefault(map, new HashSet<>())));
     }
 
     private void repair(Place place, List<Data> keys) {

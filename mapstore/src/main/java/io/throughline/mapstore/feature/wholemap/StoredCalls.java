@@ -124,7 +124,7 @@ public final class StoredCalls implements Feature {
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
             MapHooks.linkAccumulators();
-            member.register(QueryCacheHandover.SERVICE_NAME, new QueryCacheHandover(context));
+            member.register(QueryCacheHandover.SERVICE_NAME, new QueryCacheHandover(context, repairs));
             hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, checks, hazelcasts));
             if (hasPlainMaps()) {
                 unopened.putInto(hooks);
