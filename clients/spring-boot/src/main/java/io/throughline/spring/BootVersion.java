@@ -17,9 +17,10 @@ final class BootVersion implements ApplicationContextInitializer<ConfigurableApp
     /** @param version null if Boot's jar was repackaged */
     static void check(@Nullable String version) {
         if (version != null && version.matches("([12]|3\\.[0-3])\\..*|3\\.4\\.[0-3](-.*)?")) {
-            throw new StartRefusedException("This application has Spring Boot " + version
-                    + ", and Throughline's starter needs 3.4.4 or newer, because older ones cannot read classes of Java 25."
-                    + " Upgrade Spring Boot, or replace the starter with one of the Java libraries in docs/start/install.md.");
+            throw new StartRefusedException(
+                    "This application has Spring Boot " + version
+                            + ", and Throughline's starter needs 3.4.4 or newer, because older ones cannot read classes of Java 25."
+                            + " Upgrade Spring Boot, or replace the starter with one of the Java libraries in docs/start/install.md.");
         }
     }
 }
