@@ -149,7 +149,7 @@ class ConsoleDurabilityTest {
                         name, primary.passwordFile(), primary.address(), standby.address(), settings));
         int port = PortClaims.untilExit(1).get(0);
         Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
-        MemberProcess member = MemberClasses.giveTo(MemberProcess.builder(folder))
+        MemberProcess member = MemberProcess.builder(folder)
                 .name("member-1")
                 .home(folder.resolve("member-1"))
                 .port(port)

@@ -133,7 +133,7 @@ record GridFolder(Path path, List<Integer> memberPorts) {
 
     MemberProcessBuilder member(int number, Path config) {
         String name = "member-" + number;
-        return MemberClasses.giveTo(MemberProcess.builder(config))
+        return MemberProcess.builder(config)
                 .name(name)
                 .home(path.resolve("members").resolve(name))
                 .port(memberPorts.get(number - 1))

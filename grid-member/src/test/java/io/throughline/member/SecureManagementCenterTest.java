@@ -71,7 +71,7 @@ class SecureManagementCenterTest {
         addUser("monitor", "--monitor");
         int port = PortClaims.untilExit(1).get(0);
         Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
-        member = MemberClasses.giveTo(MemberProcess.builder(folder))
+        member = MemberProcess.builder(folder)
                 .name("member-1")
                 .home(folder.resolve("member-1"))
                 .port(port)

@@ -99,7 +99,7 @@ class SecureMemberTest {
         Files.writeString(folder.resolve("hazelcast.yaml"), HazelcastYaml.forMembers(List.of("127.0.0.1:" + port)));
 
         server.stop(); // This holds the member in its start.
-        member = MemberClasses.giveTo(MemberProcess.builder(folder))
+        member = MemberProcess.builder(folder)
                 .name("member-1")
                 .home(folder.resolve("member-1"))
                 .port(port)

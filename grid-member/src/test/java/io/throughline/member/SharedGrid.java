@@ -105,11 +105,6 @@ public final class SharedGrid implements AutoCloseable {
                     LocalShards.start(LocalShardsConfig.in(folder.path().resolve("postgres")));
             started.add(0, shards);
             folder.writeConfig(shards);
-            if (!MemberClasses.areArchived()) {
-                try (MemberProcess first = folder.member(1).start()) {
-                    MemberClasses.archive(first.awaitJoined(READY_WITHIN));
-                }
-            }
             List<MemberProcess> members = new ArrayList<>();
             for (int number = 1; number <= MEMBERS; number++) {
                 members.add(folder.member(number).start());
