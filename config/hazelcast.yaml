@@ -12,7 +12,7 @@ hazelcast:
     # Without this, a member that was killed could not take its port back for a minute.
     reuse-address: true
     # Loopback only. On several machines: the address that the other members and the clients reach this one by
-    # (or grid-member's --address). Unless the grid is secure, whoever reaches a member can do anything.
+    # (or grid-member's --address). That needs the block security in throughline.yaml.
     interfaces:
       enabled: true
       interfaces:

@@ -24,6 +24,7 @@ entry-ttl: row                    # an entry's own time to live or max-idle ends
 management-center-writes: false
 
 # Logins, rights and TLS need a block named security, which --secure writes (docs/operations/security.md).
+# Without it, members listen only on loopback.
 
 # For entry processors and other classes of your own, put their jars into the folder member-jars beside this file, and add a line
 # such as "allowed-packages: [com.example.orders]" (docs/operations/members.md).

@@ -7,6 +7,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".writer, "${schema}".writer_s
 GRANT SELECT, INSERT, UPDATE ON "${schema}".compact_schema TO "${member_role}";
 -- Members list the maps that have interceptors, and resilient clients read that list.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".intercepted_map TO "${member_role}";
+-- Members record whether the grid requires logins.
+GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".secured TO "${member_role}";
 -- Members record which backups they do not wait for, and which keep their copies after a promotion.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".backup_claim TO "${member_role}";
 -- Members write receipts for attempts, and resilient clients ask for them.

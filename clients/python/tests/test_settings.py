@@ -117,6 +117,21 @@ def test_the_servers_certificate_is_verified_as_the_file_says(tmp_path: Path):
     assert "sslmode=prefer" in conninfo(read(tmp_path, GOOD), settings.shards["shard-1"][0])
 
 
+@pytest.mark.parametrize(
+    ("more", "host", "sslmode"),
+    [
+        ("security: {}", "db.example", "verify-full"),
+        ("security: {mode: accept}", "127.example", "verify-full"),
+        ("security: {}", "127.0.0.1", "prefer"),
+        ("security: {}", "::1", "prefer"),
+        ("security: {}\nconnections: {tls: prefer}", "db.example", "prefer"),
+        ("security: {mode: off}", "db.example", "prefer"),
+    ],
+)
+def test_a_secure_grid_verifies_a_server_beyond_loopback(tmp_path: Path, more: str, host: str, sslmode: str):
+    assert f"sslmode={sslmode}" in conninfo(read(tmp_path, GOOD + more), Host(host, 5432))
+
+
 def test_the_systems_authorities_are_those_that_python_trusts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     bundle = tmp_path / "bundle.pem"
     bundle.touch()

@@ -105,7 +105,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "speed-ups.prompt-migrations": {"default": True},
     "allowed-packages": {},
     "security": {},
-    "security.mode": {"default": "require", "choices": ["accept", "prefer", "require"]},
+    "security.mode": {"default": "require", "choices": ["off", "accept", "prefer", "require"]},
     "security.tls": {},
     "security.tls.authority": {"default": "tls/ca.pem", "form": "[^\\x00]+"},
     "security.tls.certificate": {"default": "tls/member.pem", "form": "[^\\x00]+"},

@@ -1,5 +1,6 @@
 """How a server of a shard is reached, and how it is known to be the right one."""
 
+import re
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
@@ -8,7 +9,7 @@ import psycopg
 from psycopg.conninfo import make_conninfo
 
 from throughline.clock import ShardClock
-from throughline.settings import Host, Settings
+from throughline.settings import UNSTATED_TLS, Host, Settings, system_roots
 from throughline.survey import History, Survey
 
 # It follows the name in throughline.grid after "shards enable". That is how a new connection learns of the routes.
@@ -126,6 +127,15 @@ class Server:
         return bool(found != row[0])
 
 
+def _tls(settings: Settings, host: Host) -> dict[str, str]:
+    """Where its file does not say, a secure grid verifies a server beyond loopback. That goes by the host's spelling, as in Java."""
+    if settings.tls != UNSTATED_TLS:
+        return {"sslmode": settings.tls, **({"sslrootcert": settings.root_certificate} if settings.root_certificate else {})}
+    if re.fullmatch(r"(?i)localhost|127(\.[0-9]{1,3}){3}|::1|(0:){7}1", host.name):
+        return {"sslmode": "prefer"}
+    return {"sslmode": "verify-full", "sslrootcert": settings.root_certificate or system_roots()}
+
+
 def conninfo(settings: Settings, host: Host) -> str:
     """For one connection, because it holds the password as it is now."""
     parameters: dict[str, Any] = {
@@ -136,8 +146,7 @@ def conninfo(settings: Settings, host: Host) -> str:
         "password": settings.password.current(),
         "target_session_attrs": "any",
         "application_name": "throughline resilient client",
-        "sslmode": settings.tls,
-        **({"sslrootcert": settings.root_certificate} if settings.root_certificate else {}),
+        **_tls(settings, host),
         # Passing libpq's default would override a stricter PGCHANNELBINDING.
         **({} if settings.channel_binding == "prefer" else {"channel_binding": settings.channel_binding}),
         "client_encoding": "UTF8",

@@ -21,6 +21,9 @@ from throughline.table_settings import UserTable, read_user_table
 from throughline.table_shape import TableShape
 from throughline.yaml_section import Section
 
+# The TLS setting of a secure grid whose file has none.
+UNSTATED_TLS = "unstated"
+
 _HOST = re.compile(r"(?:\[([0-9A-Fa-f:.%\w-]+)\]|([A-Za-z0-9_][A-Za-z0-9._-]*)):([0-9]{1,5})")
 
 
@@ -116,7 +119,7 @@ class Settings:
     write_queue_limit: int
     # Whether the user and the password are the client's own login, and not the file's.
     own_login: bool = False
-    # The mode of the block security, or an empty text if the file has no such block.
+    # The mode of the block security, or an empty text for a grid without security.
     security_mode: str = ""
 
     @property
@@ -171,6 +174,9 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
     fallback = root.section("fallback")
     shards = _shards(root.section("shards"))
     maps = _maps(root, read.member("from", ReadFrom), list(shards))
+    security_mode = root.section("security").choice("mode") if root.has("security") else "off"
+    # Channel binding proves the server too.
+    verifies = security_mode != "off" and not connections.has("tls") and connections.choice("channel-binding") != "require"
     settings = Settings(
         file=path,
         partitions=root.number("partitions"),
@@ -183,7 +189,7 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
         connect_timeout=connections.seconds("connect-timeout"),
         socket_timeout=connections.seconds("socket-timeout"),
         start_timeout=connections.seconds("start-timeout"),
-        tls=connections.choice("tls"),
+        tls=UNSTATED_TLS if verifies else connections.choice("tls"),
         root_certificate=_root_certificate(connections, path.parent),
         channel_binding=connections.choice("channel-binding"),
         durability=root.member("durability", Durability),
@@ -198,7 +204,7 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
         write_queue_limit=write.number("queue-limit"),
         write_batch_limit=write.number("batch-limit"),
         own_login=login is not None,
-        security_mode=root.section("security").text("mode") if root.has("security") else "",
+        security_mode="" if security_mode == "off" else security_mode,
     )
     if fallback.has("direct-timeout") and settings.direct_timeout <= settings.socket_timeout:
         fallback.problem(
@@ -213,6 +219,11 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
     return settings
 
 
+def system_roots() -> str:
+    # psycopg's wheels bring their own OpenSSL, which looks for the system's authorities in a folder that does not exist.
+    return ssl.get_default_verify_paths().cafile or "system"
+
+
 def _root_certificate(connections: Section, folder: Path) -> str:
     if not connections.has("root-certificate"):
         if connections.choice("tls").startswith("verify"):
@@ -223,8 +234,7 @@ def _root_certificate(connections: Section, folder: Path) -> str:
     if name == "system" and not file.is_file():
         if connections.choice("tls") != "verify-full":
             connections.problem("root-certificate", "is system, which needs tls: verify-full")
-        # psycopg's wheels bring their own OpenSSL, which looks for the system's authorities in a folder that does not exist.
-        return ssl.get_default_verify_paths().cafile or name
+        return system_roots()
     if not file.is_file():
         connections.problem("root-certificate", f"{file} doesn't exist")
     return str(file)

@@ -18,6 +18,7 @@ import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.config.reader.LiveSecurity;
 import io.throughline.mapstore.hazelcast.PatchedNode;
+import io.throughline.mapstore.hazelcast.transport.OpenPorts;
 import io.throughline.mapstore.hazelcast.transport.Transport;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.StoredRow;
@@ -190,6 +191,7 @@ public final class Throughline implements AutoCloseable {
             nearCached.forEach(map -> HazelcastSettings.addNearCache(hazelcast, map));
             HazelcastSettings.complete(hazelcast, config);
             HazelcastSettings.check(hazelcast, config);
+            OpenPorts.narrow(hazelcast, config);
             NamedMembers.install(hazelcast.getNetworkConfig());
             hazelcast.getUserContext().put(USER_CONTEXT_KEY, this);
             // A listener that an earlier member left in this Config would be handed the new member, and close it with
@@ -279,6 +281,7 @@ public final class Throughline implements AutoCloseable {
         if (stores != null) {
             return;
         }
+        OpenPorts.check(hazelcast, config);
         stores = new MemberStores(
                 hazelcast,
                 tableWatch.tables(),

@@ -47,8 +47,8 @@ public record PostgresRequest(
                                     .map(shard -> shard.hosts().toString())
                                     .toList()));
         }
-        Tls tls = grid.connections().tls();
         for (PostgresUrl url : urls) {
+            Tls tls = grid.connections().tls().towards(url.hosts().getFirst());
             if (url.database() != null && !url.database().equals(grid.database().name())) {
                 return Optional.of("the database " + grid.database().name());
             }

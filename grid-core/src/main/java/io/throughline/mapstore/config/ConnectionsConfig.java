@@ -36,6 +36,6 @@ public record ConnectionsConfig(
     }
 
     public boolean trustsSystemRoots() {
-        return tls == Tls.VERIFY_FULL && rootCertificate == null;
+        return (tls == Tls.VERIFY_FULL || tls == Tls.UNSTATED) && rootCertificate == null;
     }
 }

@@ -17,6 +17,11 @@ public record HostAndPort(String host, int port) {
         return HostSyntax.parse(text);
     }
 
+    /** Tells by the host's spelling whether it is this machine. It looks nothing up, because a name's answer can be forged. */
+    public boolean isLoopback() {
+        return host.matches("(?i)localhost|127(\\.\\d{1,3}){3}|::1|(0:){7}1");
+    }
+
     /** The host as a URL spells it, with an IPv6 address in brackets. */
     public String hostInUrl() {
         return host.contains(":") ? "[" + host + "]" : host;

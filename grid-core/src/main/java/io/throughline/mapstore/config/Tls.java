@@ -12,7 +12,17 @@ public enum Tls {
     /** Signed by the certificate that is given. */
     VERIFY_CA,
     /** And made out to the host that is connected to. */
-    VERIFY_FULL;
+    VERIFY_FULL,
+    /** The file of a secure grid does not say. That is {@link #VERIFY_FULL} for a server beyond loopback, and {@link #PREFER} for others. */
+    UNSTATED;
+
+    /** Returns what holds for one server, which is never {@link #UNSTATED}. */
+    public Tls towards(HostAndPort server) {
+        if (this != UNSTATED) {
+            return this;
+        }
+        return server.isLoopback() ? PREFER : VERIFY_FULL;
+    }
 
     public String sslmode() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

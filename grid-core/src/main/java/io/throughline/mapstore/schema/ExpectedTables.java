@@ -55,6 +55,7 @@ final class ExpectedTables {
                         columns("table_name", "text", "key", "text", "admitted", "bigint[]"),
                         READ_AND_WRITE),
                 new TableCheck(GridTables.SCHEMA, "intercepted_map", columns("map", "text"), READ_AND_WRITE),
+                new TableCheck(GridTables.SCHEMA, "secured", columns("required", "boolean"), READ_AND_WRITE),
                 new TableCheck(GridTables.SCHEMA, "backup_claim", columns("member", "uuid"), READ_AND_WRITE),
                 new TableCheck(GridTables.SCHEMA, "receipt", columns("ids", "bigint[]"), READ_AND_WRITE),
                 new TableCheck(GridTables.SCHEMA, "receipt_writer", columns("member", "uuid"), READ_AND_WRITE),

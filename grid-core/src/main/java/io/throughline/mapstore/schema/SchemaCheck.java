@@ -3,12 +3,14 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.shard.SchemaVersion;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardProbe;
+import io.throughline.mapstore.table.SecuredMark;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,7 +40,20 @@ public final class SchemaCheck {
      *     table and the way out
      */
     public static CheckedGrid verify(GridConfig config) {
-        return run(config, (shard, connection) -> GroupGrants.strandedUsers(connection, config));
+        return run(
+                config,
+                (shard, connection) -> opensGrid(config) && SecuredMark.isOn(connection)
+                        ? List.of("this grid is secure, but " + config.file()
+                                + " would let anybody in without a login. Start with"
+                                + " the file that has 'mode: require' in its block security. To switch security off, first run the members"
+                                + " with 'mode: accept' (docs/operations/security.md#switching-security-off)")
+                        : GroupGrants.strandedUsers(connection, config));
+    }
+
+    /** The mode accept lets anybody in too, but it is the way back from a secure grid. */
+    private static boolean opensGrid(GridConfig config) {
+        SecurityConfig security = config.security();
+        return security == null || security.mode() == SecurityConfig.Mode.PREFER;
     }
 
     /**

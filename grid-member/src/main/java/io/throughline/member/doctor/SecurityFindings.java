@@ -10,6 +10,7 @@ import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.time.Instant;
@@ -26,6 +27,8 @@ final class SecurityFindings {
     private static final String GUIDE = " (docs/operations/security.md)";
     private static final String OFF = "off";
     private static final String OPEN = "whoever reaches a member can read and change every map";
+    private static final String WAYS =
+            "Make the grid secure" + GUIDE + ", or ask for an open grid with the line 'security: {mode: off}'";
     private static final Pattern LOOPBACK =
             Pattern.compile("(?i)(localhost|127(\\.[\\d*-]+){3}|\\[?(::1|(0:){7}1)]?)(:\\d+)?");
 
@@ -41,8 +44,10 @@ final class SecurityFindings {
             return listensBeyondLoopback(hazelcast)
                     ? List.of(warning(
                             file,
-                            "it has no block security, and the members listen beyond loopback, so " + OPEN
-                                    + ". Make the grid secure" + GUIDE))
+                            GridConfigReader.asksForOpenGrid(grid.file())
+                                    ? "the mode is off, and the members listen beyond loopback, so " + OPEN
+                                            + ". Make the grid secure" + GUIDE
+                                    : "it has no block security, so members do not start beyond loopback. " + WAYS))
                     : List.of();
         }
         List<Finding> findings = new ArrayList<>();
@@ -62,7 +67,7 @@ final class SecurityFindings {
         if (!verifiesServers(grid.connections())) {
             grid.shards().stream()
                     .flatMap(shard -> shard.hosts().stream())
-                    .filter(server -> !isLoopback(server.host()))
+                    .filter(server -> !server.isLoopback())
                     .findFirst()
                     .ifPresent(
                             server -> findings.add(
@@ -103,8 +108,8 @@ final class SecurityFindings {
     }
 
     private static boolean verifiesServers(ConnectionsConfig connections) {
-        return connections.tls() == Tls.VERIFY_CA
-                || connections.tls() == Tls.VERIFY_FULL
+        return connections.tls().verifies()
+                || connections.tls() == Tls.UNSTATED
                 || connections.channelBinding() == ChannelBinding.REQUIRE;
     }
 
@@ -126,7 +131,10 @@ final class SecurityFindings {
         } else if (mode.equals(OFF) && !isLoopback(address) && !listensBeyondLoopback(hazelcast)) {
             findings.add(warning(
                     subject,
-                    "it was started with an address beyond loopback, so " + OPEN + ". Make the grid secure" + GUIDE));
+                    "it was started with an address beyond loopback, so " + OPEN + ". "
+                            + (GridConfigReader.asksForOpenGrid(grid.file())
+                                    ? "Make the grid secure" + GUIDE
+                                    : "This release does not start so. " + WAYS)));
         }
         int clients = status.path("unprotectedClientCount").asInt();
         int members = status.path("plainMembers").asInt();

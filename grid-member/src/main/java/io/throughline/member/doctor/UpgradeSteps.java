@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import io.throughline.admin.Inspection;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Tls;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
@@ -92,6 +93,14 @@ final class UpgradeSteps {
                 "lifetimes",
                 "a time to live or max-idle is refused for entries of %s, because neither your own tables nor maps with keep-for can"
                         + " expire rows. Remove such times from the programs");
+        if (grid.shards().stream()
+                .flatMap(shard -> shard.hosts().stream())
+                .anyMatch(host -> grid.connections().tls() == Tls.UNSTATED && !host.isLoopback())) {
+            add(
+                    "connections.tls",
+                    "throughline.yaml lacks this key, so a secure grid verifies the PostgreSQL servers beyond loopback. Name their authority"
+                            + " in connections.root-certificate, or add 'tls: prefer' to keep the unverified connections");
+        }
         Set<String> stated = GridConfigReader.readKeys(grid.file());
         if (!stated.contains("undeclared-maps")) {
             add(

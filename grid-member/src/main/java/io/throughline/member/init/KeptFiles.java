@@ -43,7 +43,10 @@ public record KeptFiles(ConfigFolder folder) {
                 "the URL's sslmode",
                 file,
                 tls == null ? null : tls.sslmode(),
-                grid.connections().tls().sslmode());
+                grid.connections()
+                        .tls()
+                        .towards(grid.shards().getFirst().hosts().getFirst())
+                        .sslmode());
         Path kept = grid.connections().rootCertificate();
         for (PostgresUrl url : urls) {
             url.contradiction(grid.connections()).ifPresent(found -> refuseOther("the URL", file, "otherwise", found));

@@ -74,7 +74,9 @@ class SecurityFindingsTest {
         }
         assertThat(ofMember("{'address': '127.0.0.1:5701', 'security': null}", ""))
                 .isEmpty();
-        assertThat(ofMember("{'address': '192.0.2.1:5701'}", "")).contains("beyond loopback");
+        assertThat(ofMember("{'address': '192.0.2.1:5701'}", "")).contains("beyond loopback", "security: {mode: off}");
+        assertThat(ofSettings("db.example", "")).contains("do not start", "security: {mode: off}");
+        assertThat(ofSettings("db.example", "security: {mode: off}")).contains("the mode is off");
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class GridConfigReader {
         return readAs(file, new Credentials("", new Secret("")));
     }
 
-    /** Reads only the block {@code security}, and so needs no password. Returns null if the file has no such block. */
+    /** Reads only the block {@code security}, and so needs no password. Returns null for a grid without security. */
     public static @Nullable SecurityConfig readSecurity(Path file) {
         return readSecurity(file, content(file));
     }
@@ -68,6 +68,12 @@ public final class GridConfigReader {
     static @Nullable SecurityConfig readSecurity(Path file, byte[] content) {
         return parse(file, content, Set.of(), root -> Optional.ofNullable(SecurityReader.read(root, folderOf(file))))
                 .orElse(null);
+    }
+
+    /** Tells whether the file has {@code security: {mode: off}}. */
+    public static boolean asksForOpenGrid(Path file) {
+        return read(
+                file, Set.of(), root -> root.has(Keys.SECURITY) && SecurityReader.read(root, folderOf(file)) == null);
     }
 
     /** Returns the keys that the file has at its top level. */

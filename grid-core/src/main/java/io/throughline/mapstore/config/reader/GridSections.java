@@ -43,7 +43,8 @@ final class GridSections {
         if (!resharding) {
             checkEachShardHasPartitions(partitions, shards.size());
         }
-        LimitsReader limits = new LimitsReader(root, folder);
+        SecurityConfig security = SecurityReader.read(root, folder);
+        LimitsReader limits = new LimitsReader(root, folder, security != null);
         UndeclaredMaps undeclaredMaps = root.get(Keys.UNDECLARED_MAPS);
         MapsReader.Maps maps = new MapsReader(
                         root,
@@ -53,7 +54,6 @@ final class GridSections {
         ConsoleConfig console = console();
         Set<Patch> switchedOff = switchedOff();
         List<String> allowedPackages = AllowedPackagesReader.read(root);
-        SecurityConfig security = SecurityReader.read(root, folder);
         root.refuseUnknownKeys();
         return new GridConfig(
                 file,

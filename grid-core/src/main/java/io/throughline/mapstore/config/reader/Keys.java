@@ -13,7 +13,6 @@ import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.ReadFrom;
-import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
@@ -139,7 +138,7 @@ final class Keys {
             "tls",
             Tls.PREFER,
             "libpq's `sslmode`. [Only `verify-full`](../operations/postgresql.md#tls-to-postgresql) prevents another server"
-                    + " from posing as yours."));
+                    + " from posing as yours. On a secure grid, that is the default for servers beyond loopback."));
     static final Text ROOT_CERTIFICATE = CONNECTIONS.add(new Text(
             "root-certificate",
             null,
@@ -413,13 +412,15 @@ final class Keys {
             "Members may deserialize [the classes](../operations/members.md#your-own-classes) of these packages and their"
                     + " subpackages."));
 
-    static final Block SECURITY = ROOT.add(new Block(
-            "security", "Logins, rights and TLS. Without this block, anyone who reaches a member may do anything."));
-    static final Choice<Mode> MODE = SECURITY.add(
+    static final Block SECURITY = ROOT.add(
+            new Block(
+                    "security",
+                    "Logins, rights and TLS. Without this block, anyone who reaches a member may do anything, so members listen only on loopback."));
+    static final Choice<SecurityReader.StatedMode> MODE = SECURITY.add(
             new Choice<>(
                     "mode",
-                    Mode.REQUIRE,
-                    "Only `require` protects the grid. The others are stages in [securing a running grid](../operations/security.md#a-running-grid)."));
+                    SecurityReader.StatedMode.REQUIRE,
+                    "Only `require` protects the grid. `accept` and `prefer` are stages in [securing a running grid](../operations/security.md#a-running-grid). `off` asks for an open grid."));
     static final Block MEMBER_TLS = SECURITY.add(new Block("tls", "A member's PEM files."));
     static final Text AUTHORITY = MEMBER_TLS.add(new Text(
             "authority", "tls/ca.pem", Forms.FILE, "The certificates of the authorities that members trust, as PEM."));

@@ -30,11 +30,11 @@ final class LimitsReader {
     private final FallbackConfig fallback;
 
     /** @param folder paths are relative to it */
-    LimitsReader(Section root, Path folder) {
+    LimitsReader(Section root, Path folder, boolean secure) {
         Section connectionsSection = root.section(Keys.CONNECTIONS);
         Section writeSection = root.section(Keys.WRITE);
         Section readSection = root.section(Keys.READ);
-        connections = connections(connectionsSection, folder);
+        connections = connections(connectionsSection, folder, secure);
         write = new WriteConfig(
                 writeSection.get(Keys.WRITE_TIMEOUT),
                 writeSection.get(Keys.WRITE_QUEUE),
@@ -66,17 +66,20 @@ final class LimitsReader {
         fallbackSection.refuseUnknownKeys();
     }
 
-    private static ConnectionsConfig connections(Section section, Path folder) {
+    private static ConnectionsConfig connections(Section section, Path folder, boolean secure) {
         Tls tls = section.get(Keys.TLS);
         Path rootCertificate = rootCertificate(section, tls, folder);
+        ChannelBinding binding = channelBinding(section, tls);
+        // Channel binding proves the server too.
+        boolean verifies = secure && !section.has(Keys.TLS) && binding != ChannelBinding.REQUIRE;
         return new ConnectionsConfig(
                 section.get(Keys.POOL_SIZE),
                 section.get(Keys.CONNECT_TIMEOUT),
                 section.get(Keys.SOCKET_TIMEOUT),
                 section.get(Keys.START_TIMEOUT),
-                tls,
+                verifies ? Tls.UNSTATED : tls,
                 rootCertificate,
-                channelBinding(section, tls));
+                binding);
     }
 
     private static ChannelBinding channelBinding(Section section, Tls tls) {

@@ -47,8 +47,7 @@ public final class LiveSecurity {
 
     private void follow(@Nullable SecurityConfig read) {
         if (read == null) {
-            report(file + " has no block security any more, and only a restart switches security off");
-
+            report(file + " has no security any more, and only a restart switches it off");
         } else {
             adopt(new SecurityConfig(read.mode(), current.tls(), read.plainClients(), read.structures()));
             report(

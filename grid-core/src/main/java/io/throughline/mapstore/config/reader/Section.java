@@ -122,6 +122,10 @@ final class Section {
     <E extends Enum<E>> Optional<E> find(Choice<E> key) {
         if (node(key) instanceof Scalar scalar
                 && (scalar.kind() == ScalarKind.BOOLEAN || scalar.kind() == ScalarKind.NUMBER)) {
+            // YAML 1.1 takes the word off for a boolean.
+            if (key.words().contains(scalar.text())) {
+                return Optional.of(key.constant(scalar.text()));
+            }
             problem(key, "is " + scalar.describe() + "; expected: " + key.form().rule());
             return Optional.empty();
         }

@@ -15,10 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** Reads the block {@code security}. Stateless. */
 final class SecurityReader {
 
+    /** The words of the key {@code mode}. */
+    enum StatedMode {
+        OFF,
+        ACCEPT,
+        PREFER,
+        REQUIRE
+    }
+
     private SecurityReader() {}
 
     /**
-     * Returns null if the file has no such block.
+     * Returns null if the file has no such block, or its mode is off.
      *
      * @param folder paths are relative to it
      */
@@ -27,13 +35,14 @@ final class SecurityReader {
             return null;
         }
         Section section = root.section(Keys.SECURITY);
-        SecurityConfig security = new SecurityConfig(
-                section.get(Keys.MODE),
-                certificates(section.section(Keys.MEMBER_TLS), folder),
-                plainClients(section),
-                structures(section));
+        StatedMode mode = section.get(Keys.MODE);
+        Certificates certificates = certificates(section.section(Keys.MEMBER_TLS), folder);
+        List<AddressRange> plainClients = plainClients(section);
+        List<StructureRights> structures = structures(section);
         section.refuseUnknownKeys();
-        return security;
+        return mode == StatedMode.OFF
+                ? null
+                : new SecurityConfig(SecurityConfig.Mode.valueOf(mode.name()), certificates, plainClients, structures);
     }
 
     private static Certificates certificates(Section section, Path folder) {

@@ -23,15 +23,18 @@ import io.throughline.mapstore.hazelcast.transport.Transport;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.mapstore.internal.MemberSecurity.Login;
 import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -64,6 +67,7 @@ public final class Security implements Feature, MemberSecurity {
     private final Answers answers;
     private final Passwords passwords;
     private final RequestCheck requests = new RequestCheck();
+    private final Map<MemberShard, ModeRecorder> recorders = new ConcurrentHashMap<>();
     private final ExecutorService watches = Executors.newCachedThreadPool(Daemons.named("throughline-grants"));
     private final ExecutorService checks = new ThreadPoolExecutor(
             ConnectionNeeds.FOR_LOGINS,
@@ -149,6 +153,12 @@ public final class Security implements Feature, MemberSecurity {
     public void attach(MemberShard attached) {
         ShardGrants shard = users.grantsOf(attached);
         attached.add(shard);
+        attached.add(recorders.computeIfAbsent(
+                attached,
+                _ -> new ModeRecorder(
+                        attached.pool(),
+                        CommitGuard.of(core.config()),
+                        () -> settings().mode())));
         Gauge.builder("throughline.grants.age", shard, grants -> grants.age().toMillis() / 1e3)
                 .baseUnit("seconds")
                 .description("Time since this member last read the shard's grants")
@@ -159,6 +169,7 @@ public final class Security implements Feature, MemberSecurity {
     @Override
     public void beforeRouting(Placement next) {
         users.follow(next);
+        recorders.keySet().retainAll(core.shards());
     }
 
     @Override
@@ -174,6 +185,7 @@ public final class Security implements Feature, MemberSecurity {
                 Thread.sleep(REVIEW_MILLIS);
                 transport.settings().readAgain();
                 if (!settings().equals(applied)) {
+                    recorders.values().forEach(ModeRecorder::record);
                     users.update();
                     applied = settings();
                 }
