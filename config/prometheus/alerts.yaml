@@ -71,7 +71,8 @@ groups:
           description: >-
             "docker compose exec {{ $labels.shard }}-a run-patroni list" shows which is missing. One that runs and doesn't stream was
             away for longer than its WAL was kept, and nobody clones it anew but you: "run-patroni reinit {{ $labels.shard }} NODE" in
-            the same place. With CloudNativePG: "kubectl cnpg status {{ $labels.shard }}", "kubectl cnpg destroy {{ $labels.shard }} NUMBER".
+            the same place. That deletes the standby's data, so check first that the primary has your latest writes. With CloudNativePG:
+            "kubectl cnpg status {{ $labels.shard }}", "kubectl cnpg destroy {{ $labels.shard }} NUMBER --keep-pvc".
       - alert: NotReplicated
         expr: sum by (shard) (increase(throughline_batch_degraded_total[5m])) > 0
         labels: {severity: critical}

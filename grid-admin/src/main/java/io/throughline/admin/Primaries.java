@@ -21,6 +21,13 @@ public final class Primaries {
         return new ShardPrimary(shard, sources).evenIfReadOnly().getConnection();
     }
 
+    /** Returns the host to which {@link #connect} leads now. */
+    public static HostAndPort find(ShardConfig shard, Function<HostAndPort, DataSource> sources) throws SQLException {
+        ShardPrimary primary = new ShardPrimary(shard, sources);
+        primary.evenIfReadOnly().getConnection().close();
+        return primary.host();
+    }
+
     /** Returns a data source for one host that has the connect timeout and the TLS settings of a member. */
     public static PGSimpleDataSource driver(HostAndPort host, ConnectionsConfig connections) {
         return DriverSettings.of(host, connections);

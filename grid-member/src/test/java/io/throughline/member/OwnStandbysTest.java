@@ -4,6 +4,8 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.throughline.admin.Inspection;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.folder.Tree;
@@ -274,21 +276,20 @@ class OwnStandbysTest {
         set(standby, "SET primary_slot_name = ''");
         doctorSays(standby, "has already removed the WAL");
 
+        String advice = doctorSays(standby, "pg_basebackup");
         standby.stop();
-        String advice = apply().remarks()
-                .lines()
-                .filter(line -> line.contains("pg_basebackup"))
-                .findFirst()
-                .orElseThrow();
         set(primary, "RESET wal_keep_size", "RESET max_slot_wal_keep_size");
-        Tree.delete(standby.data());
+        Matcher drop = Pattern.compile("SELECT pg_drop_replication_slot\\S+").matcher(advice);
+        assertThat(drop.find()).as(advice).isTrue();
+        primary.execute("postgres", drop.group());
         run(
                 Files.readString(folder.resolve("grid/secrets/replicator.password"))
                         .strip(),
                 "sh",
                 "-c",
-                advice.substring(advice.indexOf("pg_basebackup"))
+                advice.substring(advice.indexOf("mv FOLDER"))
                         .replace("FOLDER", standby.data().toString()));
+        assertThat(Path.of(standby.data() + ".before", "PG_VERSION")).exists();
         standby.configure("port = " + standby.port());
         standby.startAgain();
 

@@ -1,5 +1,7 @@
 package io.throughline.admin.inspection;
 
+import io.throughline.mapstore.schema.ShardSessions;
+import io.throughline.mapstore.shard.Succession;
 import io.throughline.admin.drift.DriftCheck;
 import io.throughline.admin.setup.UnfitServers;
 import io.throughline.admin.users.UsersCheck;
@@ -220,35 +222,47 @@ public final class ServerCheck {
     }
 
     private void inspect(ShardConfig shard) {
-        List<HostAndPort> primaries = new ArrayList<>();
         int first = findings.size();
-        ShardReplication replication = new ShardReplication(config, shard);
-        for (HostAndPort host : shard.hosts()) {
-            String where = shard.name() + ", " + host;
-            try (Connection connection =
-                    as(config.database().credentials()).host(host).getConnection()) {
-                boolean primary = !Queries.holds(connection, "SELECT pg_is_in_recovery()");
-                if (primary) {
-                    primaries.add(host);
+        Succession succession = new Succession(shard);
+        ShardReplication replication = new ShardReplication(config, shard, succession, purpose == Purpose.SETUP);
+        // Only all hosts together tell a former primary, whose tables and settings no longer count.
+        try (ShardSessions closing = new ShardSessions()) {
+            Map<HostAndPort, Connection> answering = new LinkedHashMap<>();
+            for (HostAndPort host : shard.hosts()) {
+                try {
+                    Connection connection =
+                            as(config.database().credentials()).host(host).getConnection();
+                    closing.add(host.toString(), connection);
+                    succession.read(host, connection);
+                    answering.put(host, connection);
+                } catch (SQLException e) {
+                    noAnswer(shard.name() + ", " + host, e);
                 }
-                look(where, "replication", Level.BREAKS_PROMISE, () -> replication.read(host, connection, primary));
-                lookAtServer(shard.name(), where, host, connection, primary);
-            } catch (SQLException e) {
-                findings.add(new Finding(
-                                Level.BREAKS_PROMISE,
-                                where,
-                                "answer",
-                                closed(config.database().credentials().user(), "database", e))
-                        .withoutCheckOf("a server that did not answer"));
             }
+            answering.forEach((host, connection) -> {
+                if (succession.asFormerPrimary(host).isEmpty()) {
+                    inspect(shard.name(), host, connection, replication);
+                }
+            });
         }
         findings.addAll(first, replication.findings());
-        if (primaries.size() > 1) {
-            fault(
-                    shard.name(),
-                    "primary",
-                    UnfitServers.severalPrimaries(primaries) + "Keep one. " + replication.recipe(primaries));
+    }
+
+    private void inspect(String shard, HostAndPort host, Connection connection, ShardReplication replication) {
+        String where = shard + ", " + host;
+        try {
+            boolean primary = !Queries.holds(connection, "SELECT pg_is_in_recovery()");
+            look(where, "replication", Level.BREAKS_PROMISE, () -> replication.read(host, connection, primary));
+            lookAtServer(shard, where, host, connection, primary);
+        } catch (SQLException e) {
+            noAnswer(where, e);
         }
+    }
+
+    private void noAnswer(String where, SQLException failure) {
+        String text = closed(config.database().credentials().user(), "database", failure);
+        findings.add(new Finding(Level.BREAKS_PROMISE, where, "answer", text)
+                .withoutCheckOf("a server that did not answer"));
     }
 
     private interface Look {

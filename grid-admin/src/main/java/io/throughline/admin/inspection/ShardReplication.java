@@ -1,7 +1,8 @@
 package io.throughline.admin.inspection;
 
-import static java.util.stream.Collectors.joining;
-
+import io.throughline.admin.setup.UnfitServers;
+import java.util.Optional;
+import io.throughline.mapstore.shard.Succession;
 import io.throughline.admin.setup.ReplicationState;
 import io.throughline.admin.setup.StandbyCheck;
 import io.throughline.mapstore.common.Queries;
@@ -25,13 +26,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the servers of one shard in turn, and then says whether its writes are as safe as {@code durability} promises. */
+/** Reads the servers of one shard in turn, apart from former primaries, and then says whether its writes are as safe as {@code durability} promises. */
 final class ShardReplication {
 
     private static final Logger log = LoggerFactory.getLogger(ShardReplication.class);
 
     private final GridConfig config;
     private final ShardConfig shard;
+    private final Succession succession;
+    private final boolean settingUp;
+
+    /** Former primaries are not among them. */
+    private final List<HostAndPort> primaries = new ArrayList<>();
+
     private final Map<HostAndPort, List<ShardFault>> faultsOfPrimaries = new LinkedHashMap<>();
 
     /** Empty unless the grid has standbys: a provider may not implement what reports on PostgreSQL's own replication. */
@@ -40,14 +47,17 @@ final class ShardReplication {
     private final Map<HostAndPort, Long> positions = new HashMap<>();
     private int standbys;
 
-    ShardReplication(GridConfig config, ShardConfig shard) {
+    ShardReplication(GridConfig config, ShardConfig shard, Succession succession, boolean settingUp) {
         this.config = config;
         this.shard = shard;
+this.succession = succession;
+this.settingUp = settingUp;
     }
 
     /** @param connection with the members' role */
     void read(HostAndPort host, Connection connection, boolean primary) throws SQLException {
         if (primary) {
+            primaries.add(host);
             faultsOfPrimaries.put(host, ShardProbe.faults(connection, config));
         } else {
             standbys++;
@@ -64,11 +74,9 @@ final class ShardReplication {
     }
 
     List<Finding> findings() {
-        List<Finding> findings = new ArrayList<>();
+        StandbyCheck check = primaries.size() == 1 ? check(primaries.getFirst()) : null;
+        List<Finding> findings = new ArrayList<>(ofRivals(check));
         faultsOfPrimaries.forEach((host, faults) -> findings.addAll(ofPrimary(host, faults)));
-        StandbyCheck check = faultsOfPrimaries.size() == 1
-                ? check(faultsOfPrimaries.keySet().iterator().next())
-                : null;
         for (ReplicationState standby : states) {
             if (!standby.primary() && standby.quorum().isEmpty()) {
                 findings.add(finding(
@@ -104,7 +112,7 @@ final class ShardReplication {
                     fault.effect() == ShardFault.Effect.SLOW ? Level.COSTS_SPEED : Level.BREAKS_PROMISE,
                     host,
                     fault.check().equals("standbys") ? "replication" : fault.check(),
-                    fault.text() + (check != null && ofQuorum ? ". " + check.wayToAQuorum() : "")));
+                    fault.text() + (check != null && ofQuorum && primaries.size() == 1 ? ". " + check.wayToAQuorum() : "")));
         }
         if (faults.isEmpty()) {
             String promise =
@@ -129,22 +137,42 @@ final class ShardReplication {
                 + String.join(", ", names);
     }
 
-    /** How to make the other primaries standbys of the first. */
-    String recipe(List<HostAndPort> primaries) {
-        StandbyCheck check = check(primaries.get(0));
-        return check == null
-                ? "The hosts of a shard must be one primary and its standbys"
-                : primaries.stream()
-                        .skip(1)
-                        .map(check::recipe)
-                        .collect(joining("\n", "If that is " + primaries.get(0) + ":\n", ""));
+    private List<Finding> ofRivals(@Nullable StandbyCheck check) {
+        List<Finding> findings = new ArrayList<>();
+        for (HostAndPort host : shard.hosts()) {
+            succession
+                    .asFormerPrimary(host)
+                    .map(verdict -> "it " + verdict + ". Members refuse it, so stop it. If the shard was restored on it,"
+                            + " stop the other hosts instead, and run this again"
+                            + (check == null ? "" : ". Otherwise, clone it.\n" + check.recipe(host)))
+                    .ifPresent(text -> findings.add(finding(Level.BREAKS_PROMISE, host, "primary", text)));
+        }
+        if (primaries.size() > 1) {
+            findings.add(new Finding(
+                    Level.BREAKS_PROMISE,
+                    shard.name(),
+                    "primary",
+                    UnfitServers.severalPrimaries(primaries)
+                            + "Their timelines do not show that one has replaced the other, so each may have writes that"
+                            + " the other lacks. Compare their rows, stop all but the one to keep, and run this again"));
+        }
+        return findings;
+    }
+
+    /** The servers that init is setting up have no standbys yet, so a host that does not answer cannot have taken over. */
+    private Optional<String> objectionToClone(HostAndPort host, ReplicationState primary) {
+        boolean isNew = settingUp
+                && !primary.hasHadStandby()
+                && succession.asFormerPrimary(host).isEmpty()
+                && states.stream().noneMatch(state -> state.host().equals(host));
+        return isNew ? Optional.empty() : succession.objectionToClone(host, primary.host());
     }
 
     private @Nullable StandbyCheck check(HostAndPort primary) {
         return states.stream()
                 .filter(state -> state.host().equals(primary))
                 .findFirst()
-                .map(state -> new StandbyCheck(shard, state, states))
+                .map(state -> new StandbyCheck(shard, state, states, host -> objectionToClone(host, state)))
                 .orElse(null);
     }
 

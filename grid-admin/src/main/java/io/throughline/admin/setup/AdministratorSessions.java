@@ -1,5 +1,6 @@
 package io.throughline.admin.setup;
 
+import io.throughline.mapstore.shard.Succession;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ConnectionsConfig;
@@ -20,7 +21,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-/** The administrator's connections to those servers of one shard that answer. Exactly one of them is a primary. Not thread-safe. */
+/**
+ * The administrator's connections to those servers of one shard that answer. Exactly one of them is a primary, and former primaries are
+ * left out. Not thread-safe. */
 public final class AdministratorSessions implements AutoCloseable {
 
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
@@ -58,6 +61,7 @@ public final class AdministratorSessions implements AutoCloseable {
     private void connectAll() {
         List<String> failures = new ArrayList<>();
         List<String> refusedPasswords = new ArrayList<>();
+        Succession succession = new Succession(shard);
         for (HostAndPort host : shard.hosts()) {
             try {
                 sessions.add(where(host), logIn(host));
@@ -69,9 +73,16 @@ public final class AdministratorSessions implements AutoCloseable {
             }
             boolean standby = on(host, "asking for its role", connection -> {
                 refuseUnfit(host, connection);
+                succession.read(host, connection);
                 return Queries.holds(connection, "SELECT pg_is_in_recovery()");
             });
             (standby ? standbys : primaries).add(host);
+        }
+        for (HostAndPort host : List.copyOf(primaries)) {
+            succession.asFormerPrimary(host).ifPresent(verdict -> {
+                primaries.remove(host);
+                failures.add(host + " " + verdict);
+            });
         }
         standbys.forEach(standby -> failures.add(standby + " is a standby"));
         if (primaries.isEmpty() && !refusedPasswords.isEmpty()) {

@@ -89,6 +89,11 @@ public record ReplicationState(
         }
     }
 
+    /** Whether one of its slots has ever been used. */
+    public boolean hasHadStandby() {
+        return slots.values().stream().anyMatch(state -> state != Slot.UNUSED);
+    }
+
     boolean streams() {
         return !upstream.isEmpty();
     }

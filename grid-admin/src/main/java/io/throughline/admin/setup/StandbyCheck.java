@@ -2,6 +2,8 @@ package io.throughline.admin.setup;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.function.Function;
+import java.util.Optional;
 import io.throughline.admin.setup.ReplicationState.Slot;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
@@ -45,9 +47,14 @@ public final class StandbyCheck {
     private final ShardConfig shard;
     private final ReplicationState primary;
     private final List<ReplicationState> servers;
+    private final Function<HostAndPort, Optional<String>> objections;
 
-    /** @param servers those that answered, the primary included */
-    public StandbyCheck(ShardConfig shard, ReplicationState primary, List<ReplicationState> servers) {
+    /**
+     * @param servers those that answered, the primary included
+     * @param objections why a host must not be replaced with a clone of the primary
+     */
+    public StandbyCheck(ShardConfig shard, ReplicationState primary, List<ReplicationState> servers, Function<HostAndPort, Optional<String>> objections) {
+        this.objections = objections;
         this.shard = shard;
         this.primary = primary;
         this.servers = servers;
@@ -156,23 +163,30 @@ public final class StandbyCheck {
         return "Its primary_conninfo must have host=" + primary.host().host() + " port="
                 + primary.host().port()
                 + ": change it by ALTER SYSTEM, keep the rest of it, and run SELECT pg_reload_conf()."
-                + " If that doesn't help, clone it again. " + recipe(standby);
+                + " If that doesn't help, it has to be replaced. " + recipe(standby);
     }
 
     private static String create(String slot) {
         return "SELECT pg_create_physical_replication_slot('" + slot + "')";
     }
 
-    /**
-     * How to make this host a standby. It gets its name only afterwards: pg_basebackup would otherwise count in the quorum under that
-     * name while the copy is not whole.
-     */
+    /** How to make this host a standby, or why that has to wait. */
     public String recipe(HostAndPort standby) {
+        return objections
+                .apply(standby)
+                .map(objection -> "Keep the data of " + standby + " for now, because it may have writes that "
+                        + primary.host() + " lacks: " + objection)
+                .orElseGet(() -> commandsToClone(standby));
+    }
+
+    /** The standby gets its name only afterwards: pg_basebackup would otherwise count in the quorum while the copy is not whole. */
+    private String commandsToClone(HostAndPort standby) {
         String name = StandbyNames.of(standby);
         Slot slot = primary.slots().get(name);
-        return "To make " + standby + " a standby, stop it and empty its data folder"
+        return "To make " + standby + " a standby, stop it"
                 + (slot == Slot.LOST ? ", run SELECT pg_drop_replication_slot('" + name + "') on the primary," : "")
-                + " and run there as PostgreSQL's system user: pg_basebackup -h "
+                + " and run there as PostgreSQL's system user, with FOLDER as its data folder:"
+                + " mv FOLDER FOLDER.before; pg_basebackup -h "
                 + primary.host().host() + " -p " + primary.host().port() + " -U replicator -c fast -R"
                 + (Objects.requireNonNullElse(slot, Slot.LOST) == Slot.LOST ? " -C" : "") + " -S " + name
                 + " -D FOLDER && echo \"cluster_name = '" + name + "'\" >> FOLDER/postgresql.auto.conf";

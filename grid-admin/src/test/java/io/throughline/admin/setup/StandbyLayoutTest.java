@@ -3,6 +3,7 @@ package io.throughline.admin.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
@@ -78,7 +79,7 @@ class StandbyLayoutTest {
                 A, true, "", new Secret(""), "", "", "b", false, Map.of("b", ReplicationState.Slot.LOST), List.of());
         ReplicationState standby =
                 new ReplicationState(B, false, "", new Secret(""), "", "b", "a", false, Map.of(), List.of());
-        StandbyCheck check = new StandbyCheck(new ShardConfig("s", List.of(A, B)), primary, List.of(primary, standby));
+        StandbyCheck check = new StandbyCheck(new ShardConfig("s", List.of(A, B)), primary, List.of(primary, standby), _ -> Optional.empty());
 
         assertThat(check.findings(Map.of(A, 10L, B, 20L)).get(0).text())
                 .contains("pg_create_physical_replication_slot('b')")

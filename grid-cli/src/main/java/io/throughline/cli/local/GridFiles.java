@@ -245,7 +245,7 @@ public final class GridFiles {
                     file + " has lost the line '" + END + "', before which ./grid writes the addresses. Put it"
                             + (directory.usesExistingPostgres()
                                     ? " back after the line 'members:'."
-                                    : " back, or remove the file to have it made anew."));
+                                    : " back, or move the file aside to have it made anew, without your maps."));
         }
         return new Yours(text.substring(0, Math.max(0, text.indexOf(BEGIN))), text.substring(end + END.length()));
     }

@@ -43,6 +43,10 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
                 Primaries.connect(shard, host -> source(host, answerSeconds)), List.of(shard), true, answerSeconds);
     }
 
+    HostAndPort primaryHost(ShardConfig shard, int answerSeconds) throws SQLException {
+        return Primaries.find(shard, host -> source(host, answerSeconds));
+    }
+
     /** Waits for a primary while a shard has none, as in a failover. */
     public Connection primary(ShardConfig shard, int answerSeconds, Duration patience) throws SQLException {
         Deadline deadline = Deadline.after(patience);

@@ -1,5 +1,11 @@
 package io.throughline.cli.shards;
 
+import io.throughline.mapstore.config.ShardConfig;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.Map;
+import io.throughline.admin.FormerPrimaries;
 import io.throughline.admin.Inspection;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.mapstore.config.GridConfig;
@@ -28,17 +34,22 @@ public final class NodeProbe {
 
     /** In the order of the nodes. */
     public List<NodeState> ask(List<ShardNode> nodes) {
+        Map<String, FormerPrimaries> byShard =
+                config.shards().stream().collect(Collectors.toMap(ShardConfig::name, FormerPrimaries::new));
+        Function<ShardNode, FormerPrimaries> ofShard = node -> Objects.requireNonNull(byShard.get(node.shard()));
         ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, nodes.size()));
         try {
             List<Future<NodeState>> answers = new ArrayList<>();
             for (ShardNode node : nodes) {
-                answers.add(pool.submit(() -> askOne(node)));
+                answers.add(pool.submit(() -> askOne(node, ofShard.apply(node))));
             }
             List<NodeState> states = new ArrayList<>();
             for (Future<NodeState> answer : answers) {
                 states.add(answer.get());
             }
-            return states;
+            return states.stream()
+                    .map(state -> judged(state, ofShard.apply(state.node())))
+                    .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while the nodes were asked", e);
@@ -49,8 +60,15 @@ public final class NodeProbe {
         }
     }
 
-    private NodeState askOne(ShardNode node) {
+    private static NodeState judged(NodeState state, FormerPrimaries formers) {
+        return state.role() == Role.PRIMARY
+                ? formers.verdictOn(state.node().host()).map(state::asFormerPrimary).orElse(state)
+                : state;
+    }
+
+    private NodeState askOne(ShardNode node, FormerPrimaries formers) {
         try (Connection connection = connections.node(node.host(), ANSWER_SECONDS)) {
+            formers.read(node.host(), connection);
             if (NodeStatements.role(connection) == Role.STANDBY) {
                 return NodeState.standby(
                         node, NodeStatements.streamsAs(connection), NodeStatements.isReadByMembers(connection));

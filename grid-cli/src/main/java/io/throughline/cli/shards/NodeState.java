@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param streamsAs the name by which a standby is connected; empty if it isn't, and null if the members' role can't see that
  * @param readByMembers whether members have connections to this standby, for rows that they miss
  * @param refuses whether it counts as down although it runs, because it answered with an error
- * @param reason why it is down, else empty
+ * @param reason why it is down or a former primary, else empty
  * @param move the unfinished move that a primary records
  */
 public record NodeState(
@@ -30,9 +30,11 @@ public record NodeState(
         String reason,
         @Nullable MoveState move) {
 
-    /** What it is to its shard, by its own word. */
+    /** What it is to its shard. */
     public enum Role {
         PRIMARY,
+        /** It takes itself for the primary, and members refuse it because another host has replaced it. */
+        FORMER,
         STANDBY,
         DOWN
     }
@@ -65,6 +67,14 @@ public record NodeState(
             List<Finding> findings,
             @Nullable MoveState move) {
         return new NodeState(node, Role.PRIMARY, startedAt, standbys, findings, "", false, false, "", move);
+    }
+
+    public long synchronousStandbys() {
+        return standbys.stream().filter(Standby::synchronous).count();
+    }
+
+    NodeState asFormerPrimary(String verdict) {
+        return new NodeState(node, Role.FORMER, startedAt, List.of(), List.of(), "", false, false, verdict, null);
     }
 
     public static NodeState standby(ShardNode node, @Nullable String streamsAs, boolean readByMembers) {

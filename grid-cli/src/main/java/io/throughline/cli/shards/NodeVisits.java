@@ -64,19 +64,18 @@ public final class NodeVisits<T> {
     }
 
     private Optional<ReplicationPosition> visitPrimary() {
-        for (HostAndPort host : shard.hosts()) {
+        try {
+            HostAndPort host = connections.primaryHost(shard, ANSWER_SECONDS);
             try (Connection connection = connections.node(host, ANSWER_SECONDS)) {
-                Optional<ReplicationPosition> position = ReplicationPosition.ofPrimary(connection);
-                if (position.isPresent()) {
-                    visit(host, connection, true);
-                    return position;
-                }
-                missed.put(host, "it is a standby, and no primary was found to compare it with");
-            } catch (SQLException down) {
-                missed.put(host, firstLine(down));
+                ReplicationPosition position = ReplicationPosition.ofPrimary(connection)
+                        .orElseThrow(() -> new SQLException(host + " has become a standby"));
+                visit(host, connection, true);
+                return Optional.of(position);
             }
+        } catch (SQLException down) {
+            shard.hosts().forEach(host -> missed.put(host, firstLine(down)));
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     private void visitStandbys(ReplicationPosition position) {

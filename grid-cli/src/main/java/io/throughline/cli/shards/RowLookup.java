@@ -1,5 +1,6 @@
 package io.throughline.cli.shards;
 
+import io.throughline.admin.FormerPrimaries;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
@@ -69,9 +70,11 @@ public final class RowLookup {
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.FAILED, "The key belongs to " + share.shard() + ", which has been removed."));
         Map<String, Found> rows = new LinkedHashMap<>();
-        for (ShardNode node : nodes.apply(shard)) {
+        FormerPrimaries formers = new FormerPrimaries(shard);
+        List<ShardNode> asked = nodes.apply(shard);
+        for (ShardNode node : asked) {
             try {
-                rows.put(node.name(), row(share, node, key));
+                rows.put(node.name(), row(share, node, key, formers));
             } catch (SQLException e) {
                 if (Share.hasMoved(e) && routes.follow(share, e)) {
                     return onAllNodes(partition, key, nodes);
@@ -79,11 +82,17 @@ public final class RowLookup {
                 rows.put(node.name(), new Found(Optional.empty(), "can't be read: " + ServerErrors.explain(e)));
             }
         }
+        for (ShardNode node : asked) {
+            formers
+                    .verdictOn(node.host())
+                    .ifPresent(verdict -> rows.put(node.name(), new Found(Optional.empty(), verdict)));
+        }
         return new OnShard(shard, rows);
     }
 
-    private Found row(Share share, ShardNode node, String key) throws SQLException {
+    private Found row(Share share, ShardNode node, String key, FormerPrimaries formers) throws SQLException {
         try (Connection connection = routes.connections().node(node.host(), ANSWER_SECONDS)) {
+            formers.read(node.host(), connection);
             ShardExpiry.check(connection, table);
             NodeState.Role role = NodeStatements.role(connection);
             Optional<RowCopy> row = share.read(connection, same -> table.lookUp(same, key, SHOWN_CHARACTERS))

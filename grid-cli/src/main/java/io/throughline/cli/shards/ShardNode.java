@@ -11,6 +11,10 @@ import io.throughline.mapstore.config.HostAndPort;
  */
 public record ShardNode(String name, HostAndPort host, boolean local, long pid) {
 
+    String shard() {
+        return name.substring(0, name.indexOf('/'));
+    }
+
     public static ShardNode elsewhere(String shard, HostAndPort host) {
         return new ShardNode(shard + "/" + host, host, false, 0);
     }

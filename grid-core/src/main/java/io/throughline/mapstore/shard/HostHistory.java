@@ -67,6 +67,12 @@ record HostHistory(long cluster, int timeline, boolean replicates, int follows, 
         return newer.stream().max(Comparator.comparingInt(other -> other.getValue().timeline));
     }
 
+    /** Says what {@link #successorAmong} has found, in words that follow this primary's own timeline. */
+    String evidenceOf(Map.Entry<HostAndPort, HostHistory> successor) {
+        int found = successor.getValue().timeline;
+        return successor.getKey() + " is on " + found + (found == timeline ? " too, with a standby" : "");
+    }
+
     /**
      * A standby that has not heard of the last promotion gives its own timeline the same number. Of two such primaries, only the one
      * with a standby can commit.

@@ -96,12 +96,8 @@ final class NewestPrimary {
                 throw new NoPrimary.FormerHost(
                         candidate,
                         history.timeline(),
-                        successor.get().getKey() + " is on "
-                                + successor.get().getValue().timeline()
-                                + (successor.get().getValue().timeline() == history.timeline()
-                                        ? " too, with a standby"
-                                        : "")
-                                + ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
+                        history.evidenceOf(successor.get())
++ ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -58,8 +58,12 @@ public final class NoPrimary {
         private final transient HostAndPort host;
 
         FormerHost(HostAndPort host, int timeline, String evidence) {
-            super("is a former primary: it is on timeline " + timeline + ", and " + evidence, UNABLE_TO_CONNECT);
+            super(describe(timeline, evidence), UNABLE_TO_CONNECT);
             this.host = host;
+        }
+
+        static String describe(int timeline, String evidence) {
+            return "is a former primary: it is on timeline " + timeline + ", and " + evidence;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.throughline.cli.command.status;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.throughline.admin.CurrentShards;
 import io.throughline.cli.client.ShardLoads;
 import io.throughline.cli.shards.NodeState;
@@ -29,7 +31,11 @@ public record ShardStatus(
         return nodes.stream().filter(node -> node.role() == Role.PRIMARY).findFirst();
     }
 
-    /** A server that throughline.yaml lists under two addresses counts once. */
+    List<NodeState> formerPrimaries() {
+        return nodes.stream().filter(node -> node.role() == Role.FORMER).toList();
+    }
+
+    /** A server that throughline.yaml lists under two addresses counts once, and a former primary does not count. */
     long primaries() {
         return nodes.stream()
                 .filter(node -> node.role() == Role.PRIMARY)
@@ -80,11 +86,7 @@ public record ShardStatus(
     }
 
     long synchronousStandbys() {
-        return standbys().filter(Standby::synchronous).count();
-    }
-
-    private Stream<Standby> standbys() {
-        return primary().stream().flatMap(node -> node.standbys().stream());
+        return primary().map(NodeState::synchronousStandbys).orElse(0L);
     }
 
     /** What the primary says of this node. Empty also if several standbys have its name, since they can't be told apart. */
@@ -94,7 +96,11 @@ public record ShardStatus(
     }
 
     private List<Standby> namedLike(NodeState node) {
-        return standbys()
+        Set<String> started = new HashSet<>();
+        return nodes.stream()
+                .filter(each -> each.role() == Role.PRIMARY)
+                .filter(primary -> started.add(primary.startedAt()))
+                .flatMap(primary -> primary.standbys().stream())
                 .filter(standby -> standby.name().equals(node.streamsAs()))
                 .toList();
     }

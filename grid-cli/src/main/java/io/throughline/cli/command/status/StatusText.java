@@ -104,7 +104,7 @@ record StatusText(GridReport report) {
         return new Row(
                 node.local() ? node.name() : shard.name(), // The other kind of name only repeats the address.
                 node.host().toString(),
-                state.role() == Role.DOWN ? "red" : "green",
+                state.role() == Role.DOWN || state.role() == Role.FORMER ? "red" : "green",
                 state.refuses() ? "refuses" : state.role().name().toLowerCase(Locale.ROOT),
                 node.pid(),
                 remark(shard, state));
@@ -114,7 +114,7 @@ record StatusText(GridReport report) {
         return switch (node.role()) {
             case PRIMARY ->
                 (report.durability() == Durability.STANDBYS
-                                ? shard.synchronousStandbys() + " synchronous standbys"
+                                ? node.synchronousStandbys() + " synchronous standbys"
                                 : "durability: " + report.durability().key())
                         + (shard.loads() == null ? "" : "; " + shard.loads());
             case STANDBY ->
@@ -123,7 +123,7 @@ record StatusText(GridReport report) {
                                         (standby.streaming() ? "streams" : "catches up") + ", " + standby.sync() + ", ")
                                 .orElse("")
                         + shard.freshness(node);
-            case DOWN -> node.reason();
+            case FORMER, DOWN -> node.reason();
         };
     }
 }

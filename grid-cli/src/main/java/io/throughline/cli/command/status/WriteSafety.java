@@ -81,8 +81,11 @@ record WriteSafety(boolean safe, boolean taken, boolean checked, String verdict,
             if (shard.primaries() > 1) {
                 unsafe.add(
                         shard.name() + " has " + shard.primaries() + " primaries, and what one acknowledges the others"
-                                + " don't have. Keep the one with the latest data, and make the others its standbys again");
+                                + " don't have. Their timelines do not show which one to keep");
             }
+            shard.formerPrimaries()
+                    .forEach(former -> unsafe.add(former.node().name() + " still runs, although " + former.reason()
+                            + ". Stop it, because a process that reaches no other host would use it"));
             shard.dangers().forEach(fault -> unsafe.add(shard.name() + ": " + fault.text()));
         }
         return unsafe;
