@@ -430,6 +430,7 @@ public @Command(
                     .put("written", report.written())
                     .put("skipped", report.skipped())
                     .put("expired", report.expired())
+                    .put("repeated", report.repeated())
                     .put("fromLine", report.fromLine())
                     .put("seconds", report.seconds()));
             return;

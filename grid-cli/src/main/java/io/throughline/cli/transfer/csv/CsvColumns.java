@@ -58,6 +58,7 @@ final class CsvColumns {
     private boolean saidJsonNull;
     private boolean saidRowNumbers;
     private boolean saidExponent;
+    private boolean saidRounded;
 
     /**
      * @param keys the places of the key's columns
@@ -318,6 +319,11 @@ final class CsvColumns {
                 && RoundNumbers.digits(cell.text()).isPresent()) {
             say.accept("In the column '" + Excerpt.of(column.name()) + "', " + RoundNumbers.keptAsText(cell.text()));
             saidExponent = true;
+        }
+        if (!saidRounded && column.kind() == Kind.TEXT && !cell.quoted() && RoundNumbers.mayBeRounded(cell.text())) {
+            say.accept("The column '" + Excerpt.of(column.name()) + "' is stored as it is written, but "
+                    + RoundNumbers.lostDigits(cell.text()));
+            saidRounded = true;
         }
     }
 

@@ -279,6 +279,18 @@ public final class CsvReader implements EntryReader {
                     "the key '" + Excerpt.of(key.text())
                             + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
         }
+        for (int place : columns == null ? List.of(header.key()) : columns.keyPlaces()) {
+            CsvField cell = fields.get(place);
+            String text = Spaces.strip(cell.text());
+            // No spreadsheet writes escapes.
+            if (!cell.quoted() && !escapes && RoundNumbers.mayBeRounded(text)) {
+                return malformed(
+                        first,
+                        last,
+                        "the key " + RoundNumbers.lostDigits(text) + ", or different keys would overwrite each other."
+                                + " If the key is really this text, put quotes around it");
+            }
+        }
         if (columns != null) {
             return row(first, last, fields, keyText, columns);
         }

@@ -14,6 +14,7 @@ public final class RoundNumbers {
 
     private static final Pattern SPELLING = Pattern.compile("-?[1-9]([.,]\\d{0,13}[1-9])?e\\+(0\\d|1[0-4])");
     private static final Pattern WHOLE_FLOAT = Pattern.compile("-?\\d{1,15}\\.0");
+    private static final Pattern SCIENTIFIC = Pattern.compile("-?[1-9]([.,]\\d{1,30})?[eE]\\+\\d{2,3}");
     private static final int DIGITS_OF_PRINTF = 6;
 
     private RoundNumbers() {}
@@ -22,6 +23,20 @@ public final class RoundNumbers {
     public static String keptAsText(String text) {
         return text
                 + " is stored as that text. If R wrote it for a number, write the file again after options(scipen = 99)";
+    }
+
+    /** Whether the text is a number with an exponent that leaves out its last digits, such as a spreadsheet's {@code 4.00638E+12}. */
+    static boolean mayBeRounded(String text) {
+        return text.indexOf('+') > 0
+                && SCIENTIFIC.matcher(text).matches()
+                && new BigDecimal(text.replace(',', '.')).scale() < 0
+                && digits(text).isEmpty();
+    }
+
+    /** Says what is wrong with a text that {@link #mayBeRounded}, and how to get its digits back. */
+    static String lostDigits(String text) {
+        return text + " looks like a whole number that a spreadsheet has rounded. Format that column as text or as a"
+                + " number without decimals in the original workbook, and save the file again with all digits";
     }
 
     /** Returns a numeric key as plain digits if it is exact. One missing value makes pandas write a whole column as floats. */

@@ -48,9 +48,10 @@ public final class ImportJob {
     /**
      * @param written in this run
      * @param expired entries that were left out because their expiry time had passed
+     * @param repeated lines that had the key of an earlier line of this run
      * @param skippedAll whether the import skipped entries and wrote none, earlier runs included
      */
-    public record Report(long written, long skipped, long expired, long fromLine, double seconds, boolean skippedAll) {}
+    public record Report(long written, long skipped, long expired, long repeated, long fromLine, double seconds, boolean skippedAll) {}
 
     public ImportJob(
             ImportFile file,
@@ -92,10 +93,12 @@ public final class ImportJob {
                 importAll(entries, importer, checkpoint);
                 checkpoint.delete();
                 checkpoint.noteWritten(importer.written());
+                importer.repeated().summary().ifPresent(say);
                 return new Report(
                         importer.written(),
                         importer.skipped(),
                         importer.expired(),
+                        importer.repeated().count(),
                         start.line(),
                         (System.nanoTime() - begun) / 1e9,
                         importer.skipped() > 0 && importer.expired() == 0 && !checkpoint.anyWritten());
@@ -212,7 +215,7 @@ public final class ImportJob {
                 : " " + importer.expired() + " had expired, and " + (importer.expired() == 1 ? "was" : "were")
                         + " left out.";
         return importer.written() + (importer.written() == 1 ? " entry was" : " entries were") + " written" + skipped
-                + "." + expired + wayOn;
+                + "." + expired + importer.repeated().summary().map(text -> " " + text).orElse("") + wayOn;
     }
 
     private String wayOn(Importer importer, ImportCheckpoint checkpoint) {

@@ -48,6 +48,7 @@ final class Importer implements AutoCloseable {
     private final BadLines badLines;
     private final Watermark watermark;
     private final FileOrder order = new FileOrder();
+    private final RepeatedKeys repeated = new RepeatedKeys(Runtime.getRuntime().maxMemory());
     private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
@@ -139,6 +140,10 @@ final class Importer implements AutoCloseable {
         return expired.get();
     }
 
+    RepeatedKeys repeated() {
+        return repeated;
+    }
+
     private void take(Parsed parsed) throws InterruptedException, TimeoutException {
         Watermark.Step step = watermark.begin(new Position(parsed.end(), parsed.nextLine()));
         long bytes = parsed.end() - readUpTo;
@@ -191,6 +196,7 @@ final class Importer implements AutoCloseable {
         } else if (key.object() instanceof String text) {
             badLines.warnOfExponent(entry.line(), text);
         }
+        repeated.add(entry.line(), key.spelling(), entry.anyKey());
         // Each attempt works out the time that is left, so that a retry does not lengthen the entry's life.
         Supplier<CompletionStage<?>> write = () -> end.equals(EntryEnd.NEVER)
                 ? sink.write(key.object(), value)

@@ -318,6 +318,14 @@ class CsvDialectsTest {
     }
 
     @Test
+    void a_rounded_number_is_refused_as_a_tables_text_key_and_named_in_other_text() throws IOException {
+        assertThatThrownBy(() -> read("id,body\n4.00638E+12,a\n", TEXT_KEYS)).hasMessageContaining("has rounded");
+
+        assertThat(bodies("id,body\n1,4.00638E+12\n", PLAIN)).containsExactly("4.00638E+12");
+        assertThat(said).singleElement().asString().contains("'body'", "has rounded");
+    }
+
+    @Test
     void text_keeps_an_exponent_with_a_warning() throws IOException {
         assertThat(bodies("id,body\n1,1e+05\n", PLAIN)).containsExactly("1e+05");
         assertThat(said).singleElement().asString().contains("'body'", "scipen");

@@ -4,6 +4,9 @@ import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.mapstore.row.EntryEnd;
+import io.throughline.cli.transfer.TimeColumns;
+import io.throughline.cli.transfer.csv.CsvWriter;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
@@ -129,6 +132,29 @@ class ImportJobTest {
         assertThat(run("w.csv", CORRECTED.replace("Genova", "Rome"), true).written())
                 .isEqualTo(4);
         assertThat(stored).containsEntry("city-1", "Rome").containsOnlyKeys("first", "city-1", "city-2", "city-3");
+    }
+
+    @Test
+    void a_key_that_a_spreadsheet_has_rounded_is_refused_unless_it_is_quoted_as_an_export_does() throws IOException {
+        for (String key : List.of("4.00638E+12", "4,00638E+12", "4E+12", "1.23457e+12")) {
+            refuses("w.csv", "key;value\r\n" + key + ";Pencil\r\n", "line 2: the key " + key, "has rounded");
+        }
+        assertThat(stored).isEmpty();
+
+        CsvWriter export = new CsvWriter(TimeColumns.NONE);
+        run("w.csv", export.header() + export.entry("4.00638E+12", "a", EntryEnd.NEVER) + "12E45,b\n1e+05,c\n", false);
+        assertThat(stored).containsOnlyKeys("4.00638E+12", "12E45", "1e+05");
+    }
+
+    @Test
+    void lines_that_repeat_a_key_are_counted_and_named_also_if_the_import_stops() throws IOException {
+        String lines = "key,value\na,1\nb,2\na,3\na,4\n";
+        String summary = "2 lines repeated the key of an earlier line, and the last line of a key wins: 'a' in line 4,"
+                + " 'a' in line 5.";
+
+        assertThat(run("w.csv", lines, false).repeated()).isEqualTo(2);
+        assertThat(said).containsExactly(summary);
+        refuses("w.csv", lines + "c,5,6\n", "line 6", summary);
     }
 
     @Test
