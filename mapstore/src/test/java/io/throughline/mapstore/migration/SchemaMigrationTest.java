@@ -49,6 +49,25 @@ class SchemaMigrationTest {
     }
 
     @Test
+    void no_column_of_an_expiring_map_keeps_the_large_sample_unless_somebody_has_chosen_it(GridDatabase database) {
+        GridConfig config = database.config(database.yaml() + """
+                  visits: {value-format: text, entry-ttl: row}
+                  carts: {key-format: any, value-format: any, semantics: plain}
+                """);
+        String large = """
+                SELECT attname FROM pg_attribute
+                WHERE attrelid IN ('visits.entries'::regclass, 'carts.entries'::regclass) AND attnum > 0 AND NOT attisdropped
+                  AND coalesce(attstattarget, -1) NOT BETWEEN 0 AND 5""";
+        SchemaMigration.migrate(config);
+        assertThat(database.query("shard-1", large)).isEmpty();
+
+        database.execute(
+                "shard-1", "ALTER TABLE visits.entries ALTER lifetime SET STATISTICS -1, ALTER expires_at SET STATISTICS 50");
+        SchemaMigration.migrate(config);
+        assertThat(database.query("shard-1", large)).containsExactly("expires_at");
+    }
+
+    @Test
     void a_second_run_changes_nothing(GridDatabase database) {
         SchemaMigration.migrate(database.config());
         List<String> before = everything(database);
