@@ -34,14 +34,23 @@ class OrdinaryUserTest {
         String classPath = copyOfTheClassPath(FOLDER.root().resolve("classes"));
         Commands.run("chown", "-R", "65534:65534", FOLDER.root().toString());
 
-        List<String> prefix = new ArrayList<>(List.of("env", "XDG_CACHE_HOME=" + home.resolve("cache")));
-        prefix.addAll(AS_NOBODY);
-        try (StarterJvm jvm =
-                new StarterJvm(prefix, home.resolve("grid"), home.resolve("ids"), "close", "", classPath)) {
+        Path closed = Files.createDirectory(FOLDER.root().resolve("closed"));
+        try (StarterJvm jvm = start(home, classPath, "XDG_CACHE_HOME=" + closed)) {
+            assertThat(jvm.awaitEnd()).isNotZero();
+            assertThat(jvm.output()).contains(closed + "/throughline cannot be written", "set XDG_CACHE_HOME");
+        }
+        // The password file gives this user another home.
+        try (StarterJvm jvm = start(home, classPath, "XDG_CACHE_HOME=")) {
             assertThat(jvm.awaitEnd()).as(jvm.output()).isZero();
             assertThat(jvm.output()).contains("STARTED");
         }
-        assertThat(home.resolve("cache/throughline")).isDirectory();
+        assertThat(home.resolve(".cache/throughline")).isDirectory();
+    }
+
+    private static StarterJvm start(Path home, String classPath, String cache) throws IOException {
+        List<String> prefix = new ArrayList<>(List.of("env", "HOME=" + home, cache));
+        prefix.addAll(AS_NOBODY);
+        return new StarterJvm(prefix, home.resolve("grid"), home.resolve("ids"), "close", "", classPath);
     }
 
     /** The build's own may lie in root's home. */

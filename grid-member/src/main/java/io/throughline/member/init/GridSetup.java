@@ -90,9 +90,11 @@ public final class GridSetup {
     }
 
     private Path rootCertificate(Tls tls) {
+        String named = System.getenv("HOME");
+        String home = named == null || named.isBlank() ? System.getProperty("user.home") : named;
         Path file = Objects.requireNonNullElse(
                 common("sslrootcert", PostgresUrl::rootCertificate),
-                Path.of(System.getProperty("user.home"), ".postgresql", "root.crt")); // libpq's default
+                Path.of(home, ".postgresql", "root.crt")); // libpq's default
         if (!file.equals(PostgresUrl.SYSTEM_ROOTS) && (!Files.isRegularFile(file) || !Files.isReadable(file))) {
             throw new IllegalArgumentException("sslmode " + tls.sslmode() + " needs the certificate that signed the"
                     + " server's, but " + file + " can't be read. Name the file in the URL, by sslrootcert=FILE"

@@ -1,5 +1,6 @@
 package io.throughline.localpostgres.binaries;
 
+import java.util.Optional;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.Progress;
@@ -49,13 +50,16 @@ public final class BinaryCache {
 
     /** Root's home is closed to the user that PostgreSQL runs as. */
     public static Path defaultFolder() {
-        Path home = Path.of(System.getProperty("user.home"));
-        String configured = System.getenv("XDG_CACHE_HOME");
         if (Account.root()) {
             return Path.of("/var/cache/throughline");
         }
-        return (configured == null || configured.isBlank() ? home.resolve(".cache") : Path.of(configured))
-                .resolve("throughline");
+        // Java takes user.home from the password file, whatever HOME says.
+        Path home = folderIn("HOME").orElseGet(() -> Path.of(System.getProperty("user.home")));
+        return folderIn("XDG_CACHE_HOME").orElseGet(() -> home.resolve(".cache")).resolve("throughline");
+    }
+
+    private static Optional<Path> folderIn(String variable) {
+        return Optional.ofNullable(System.getenv(variable)).filter(name -> !name.isBlank()).map(Path::of);
     }
 
     public Binaries open() {
@@ -87,7 +91,9 @@ public final class BinaryCache {
                 }
             }
         } catch (IOException failure) {
-            throw FolderFailure.of(folder, failure);
+            throw !Account.root() && folder.equals(defaultFolder())
+                    ? FolderFailure.of(folder, failure, "set XDG_CACHE_HOME to a folder that it may write")
+                    : FolderFailure.of(folder, failure);
         }
     }
 

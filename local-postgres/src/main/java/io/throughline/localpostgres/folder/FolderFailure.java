@@ -13,6 +13,11 @@ public final class FolderFailure {
     private FolderFailure() {}
 
     public static LocalPostgresException of(Path path, IOException failure) {
+        return of(path, failure, "name another folder");
+    }
+
+    /** @param otherFolder says how to choose another folder */
+    public static LocalPostgresException of(Path path, IOException failure, String otherFolder) {
         String words = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
         if (words.contains("no space left") || words.contains("disk quota exceeded")) {
             return new LocalPostgresException(
@@ -24,7 +29,7 @@ public final class FolderFailure {
             return new LocalPostgresException(
                     Code.FOLDER_NOT_WRITABLE,
                     path + " cannot be written (" + failure
-                            + "). Give this user the right to write there, or name another folder.",
+                            + "). Give this user the right to write there, or " + otherFolder + ".",
                     failure);
         }
         return new LocalPostgresException(
