@@ -5,6 +5,8 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.map.IMap;
@@ -75,6 +77,38 @@ class ConsoleTest {
                     .containsExactlyInAnyOrderElementsOf(
                             grid.members().stream().map(MemberProcess::address).toList());
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_member_that_has_left_in_order_is_missed_only_while_the_grid_lacks_one(@TempDir Path home) {
+        try (MemberProcess spare = MemberProcess.builder(grid.configDirectory())
+                .name("spare")
+                .home(home)
+                .heap("256m")
+                .systemProperty("throughline.max.silence.seconds", "11")
+                .jvmOption("-XX:TieredStopAtLevel=1")
+                .start()) {
+            spare.awaitReady(PATIENCE);
+            await().until(() -> statesOf("spare"), List.of("ready")::equals);
+
+            spare.terminate();
+            await().until(() -> statesOf("spare"), List::isEmpty);
+            assertThat(document(1, "").path("events").findValuesAsText("text"))
+                    .contains("left the grid after handing its partitions over");
+
+            grid.member(3).terminate();
+            await().until(() -> statesOf("member-3"), List.of("gone")::equals);
+        } finally {
+            grid.restore();
+        }
+    }
+
+    private List<String> statesOf(String name) {
+        return children(document(1, "").path("members"))
+                .filter(member -> member.path("name").asText().equals(name))
+                .map(member -> member.path("state").asText())
+                .toList();
     }
 
     @Test

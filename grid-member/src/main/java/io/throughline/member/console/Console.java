@@ -67,7 +67,7 @@ public final class Console implements AutoCloseable {
         this.events = events;
         this.clock = Clock.systemUTC();
         this.own = new OwnFigures(hazelcast, grid, meters, identity, readiness, events, clock);
-        this.others = new OtherMembers(hazelcast, System::nanoTime);
+        this.others = new OtherMembers(hazelcast, () -> grid.config().members(), System::nanoTime);
         this.looks = new ThreadPoolExecutor(
                 4, 4, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("console-shards"));
         looks.allowCoreThreadTimeOut(true);
@@ -93,6 +93,7 @@ public final class Console implements AutoCloseable {
         Console console = new Console(hazelcast, grid, meters, identity, readiness, shardHealth, events);
         hazelcast.getUserContext().put(OwnFigures.class.getName(), console.own);
         events.watch(hazelcast);
+        console.others.watch();
         grid.onRefusedJoin(events::refused);
         long seconds = Samples.EVERY.toSeconds();
         var unused = console.timer.scheduleAtFixedRate(console::sample, seconds, seconds, TimeUnit.SECONDS);

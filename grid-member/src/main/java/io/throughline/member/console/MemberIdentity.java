@@ -27,6 +27,11 @@ public record MemberIdentity(String name, String health, String version) {
         return member.getAttribute(HEALTH) != null;
     }
 
+    /** Whether a member that has left did so in order. Its departure makes it a lite member once the others have its partitions. */
+    static boolean hasHandedOver(Member removed) {
+        return removed.isLiteMember() && isToldBy(removed);
+    }
+
     public static MemberIdentity of(Member member) {
         return new MemberIdentity(text(member, NAME), text(member, HEALTH), "");
     }

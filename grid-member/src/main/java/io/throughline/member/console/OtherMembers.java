@@ -1,5 +1,8 @@
 package io.throughline.member.console;
 
+import com.hazelcast.cluster.MembershipEvent;
+import com.hazelcast.cluster.MembershipAdapter;
+import java.util.function.IntSupplier;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.ExecutionCallback;
 import com.hazelcast.core.HazelcastInstance;
@@ -23,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The last that every other member told of itself, also of those that don't answer, and, for a quarter of an hour, of those that
  * are gone. They are asked over the cluster's own connections, as health may be served on loopback only. Each is asked one thing at a time, so
- * that nothing piles up before one that is stalled. Thread-safe.
+ * that nothing piles up before one that is stalled. A member that has left in order is not missed while the grid has its intended size.
+ * Thread-safe.
  */
 final class OtherMembers {
 
@@ -61,6 +65,7 @@ final class OtherMembers {
         long askedNanos;
         boolean isAsked;
         boolean isGone;
+        boolean hasHandedOver;
         long goneNanos;
 
         Known(Member member) {
@@ -89,13 +94,32 @@ final class OtherMembers {
 
     private final HazelcastInstance hazelcast;
     private final IExecutorService executor;
+    private final IntSupplier intendedSize;
     private final LongSupplier nanoTime;
     private final Map<UUID, Known> members = new HashMap<>();
 
-    OtherMembers(HazelcastInstance hazelcast, LongSupplier nanoTime) {
+    OtherMembers(HazelcastInstance hazelcast, IntSupplier intendedSize, LongSupplier nanoTime) {
+this.intendedSize = intendedSize;
         this.hazelcast = hazelcast;
         this.executor = hazelcast.getExecutorService(EXECUTOR);
         this.nanoTime = nanoTime;
+    }
+
+    /** Only the event of its removal tells how a member has left. */
+    void watch() {
+        hazelcast.getCluster().addMembershipListener(new MembershipAdapter() {
+            @Override
+            public void memberRemoved(MembershipEvent event) {
+                removed(event.getMember());
+            }
+        });
+    }
+
+    private synchronized void removed(Member member) {
+        Known known = members.get(member.getUuid());
+        if (known != null) {
+            known.hasHandedOver = MemberIdentity.hasHandedOver(member);
+        }
     }
 
     private long millisSince(long nanos) {
@@ -126,9 +150,11 @@ final class OtherMembers {
                 known.goneNanos = now;
             }
         });
+        long size = hazelcast.getCluster().getMembers().stream().filter(member -> !member.isLiteMember()).count();
+        boolean isComplete = size >= intendedSize.getAsInt();
         members.values()
                 .removeIf(known -> known.isGone
-                        && (addresses.contains(known.address) || now - known.goneNanos > REMEMBERED.toNanos()));
+                        && ((known.hasHandedOver && isComplete) || addresses.contains(known.address) || now - known.goneNanos > REMEMBERED.toNanos()));
         members.entrySet().stream()
                 .filter(member -> member.getValue().isGone)
                 .sorted(Comparator.comparingLong(member -> now - member.getValue().goneNanos))
