@@ -8,7 +8,7 @@ import io.throughline.admin.ShardServers;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.NodeVisits;
-import io.throughline.localmembers.PortClaims;
+import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;

@@ -80,7 +80,7 @@ class ConsoleTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("faults")
     void a_member_that_has_left_in_order_is_missed_only_while_the_grid_lacks_one(@TempDir Path home) {
         try (MemberProcess spare = MemberProcess.builder(grid.configDirectory())
                 .name("spare")
