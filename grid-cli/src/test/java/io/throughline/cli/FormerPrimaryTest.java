@@ -8,8 +8,8 @@ import io.throughline.admin.ShardServers;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.NodeVisits;
-import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
@@ -43,19 +43,23 @@ class FormerPrimaryTest {
         Files.writeString(folder.resolve("hazelcast.yaml"), """
                 hazelcast:
                   network: {join: {tcp-ip: {enabled: true, member-list: ["127.0.0.1:%d"]}}}
-                """.formatted(PortClaims.untilExit(1).getFirst()));
+                """.formatted(
+                        PortClaims.untilExit(1).getFirst()));
         Files.writeString(folder.resolve("throughline.yaml"), """
                 members: 1
                 database: {name: postgres, user: postgres, password-file: "%1$s"}
                 migration: {user: postgres, password-file: "%1$s"}
                 maps: {kv: {value-format: text}}
                 shards: {shard-1: {hosts: ["%2$s", "%3$s", "%4$s"]}}
-                """.formatted(first.passwordFile(), first.address(), second.address(), third.address()));
+                """.formatted(
+                        first.passwordFile(), first.address(), second.address(), third.address()));
         first.configure("synchronous_standby_names = 'ANY 1 (second, third)'");
         second.configure("synchronous_standby_names = 'ANY 1 (third)'");
         first.one("SELECT pg_reload_conf()");
         second.one("SELECT pg_reload_conf()");
-        await().until(() -> first.one("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"), "2"::equals);
+        await().until(
+                        () -> first.one("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"),
+                        "2"::equals);
         Throughline.migrate(folder.resolve("throughline.yaml"), null);
     }
 
@@ -94,10 +98,12 @@ class FormerPrimaryTest {
                         "mv FOLDER FOLDER.before; pg_basebackup -h 127.0.0.1 -p " + second.port())
                 .doesNotContain("-p " + first.port(), "Start its standbys");
 
-        var status = InProcess.grid("status", "--json", "--config", folder.toString()).json();
+        var status = InProcess.grid("status", "--json", "--config", folder.toString())
+                .json();
         assertThat(status.at("/shards/0/primary").asText()).isEqualTo(second.address());
         assertThat(status.at("/shards/0/synchronousStandbys").asInt()).isOne();
-        assertThat(status.at("/shards/0/nodes").findValuesAsText("role")).containsExactly("former", "primary", "standby");
+        assertThat(status.at("/shards/0/nodes").findValuesAsText("role"))
+                .containsExactly("former", "primary", "standby");
 
         GridConfig config = config();
         NodeVisits<Boolean> visits = new NodeVisits<>(
@@ -105,8 +111,8 @@ class FormerPrimaryTest {
         assertThat(visits.run().seen()).containsEntry(HostAndPort.parse(second.address()), true);
 
         Administrator administrator = new Administrator(config.database().credentials(), null);
-        try (Connection connection =
-                new ShardServers(config, () -> new Secret("")).connect(config.shards().getFirst(), administrator)) {
+        try (Connection connection = new ShardServers(config, () -> new Secret(""))
+                .connect(config.shards().getFirst(), administrator)) {
             assertThat(connection.getMetaData().getURL()).contains(second.address());
         }
 

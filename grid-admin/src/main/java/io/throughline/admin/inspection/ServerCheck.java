@@ -1,7 +1,5 @@
 package io.throughline.admin.inspection;
 
-import io.throughline.mapstore.schema.ShardSessions;
-import io.throughline.mapstore.shard.Succession;
 import io.throughline.admin.drift.DriftCheck;
 import io.throughline.admin.setup.UnfitServers;
 import io.throughline.admin.users.UsersCheck;
@@ -35,6 +33,7 @@ import io.throughline.mapstore.schema.OwnTables;
 import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.RouteVersions;
 import io.throughline.mapstore.schema.SchemaCheck;
+import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.StoredShards;
 import io.throughline.mapstore.shard.Archiving;
@@ -43,6 +42,7 @@ import io.throughline.mapstore.shard.MissingPartitions;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.shard.Succession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

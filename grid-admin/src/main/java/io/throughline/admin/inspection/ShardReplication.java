@@ -1,10 +1,8 @@
 package io.throughline.admin.inspection;
 
-import io.throughline.admin.setup.UnfitServers;
-import java.util.Optional;
-import io.throughline.mapstore.shard.Succession;
 import io.throughline.admin.setup.ReplicationState;
 import io.throughline.admin.setup.StandbyCheck;
+import io.throughline.admin.setup.UnfitServers;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
@@ -15,6 +13,7 @@ import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import io.throughline.mapstore.shard.ShardFault;
 import io.throughline.mapstore.shard.ShardProbe;
+import io.throughline.mapstore.shard.Succession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +50,8 @@ final class ShardReplication {
     ShardReplication(GridConfig config, ShardConfig shard, Succession succession, boolean settingUp) {
         this.config = config;
         this.shard = shard;
-this.succession = succession;
-this.settingUp = settingUp;
+        this.succession = succession;
+        this.settingUp = settingUp;
     }
 
     /** @param connection with the members' role */
@@ -112,7 +112,8 @@ this.settingUp = settingUp;
                     fault.effect() == ShardFault.Effect.SLOW ? Level.COSTS_SPEED : Level.BREAKS_PROMISE,
                     host,
                     fault.check().equals("standbys") ? "replication" : fault.check(),
-                    fault.text() + (check != null && ofQuorum && primaries.size() == 1 ? ". " + check.wayToAQuorum() : "")));
+                    fault.text()
+                            + (check != null && ofQuorum && primaries.size() == 1 ? ". " + check.wayToAQuorum() : "")));
         }
         if (faults.isEmpty()) {
             String promise =
@@ -142,19 +143,21 @@ this.settingUp = settingUp;
         for (HostAndPort host : shard.hosts()) {
             succession
                     .asFormerPrimary(host)
-                    .map(verdict -> "it " + verdict + ". Members refuse it, so stop it. If the shard was restored on it,"
-                            + " stop the other hosts instead, and run this again"
-                            + (check == null ? "" : ". Otherwise, clone it.\n" + check.recipe(host)))
+                    .map(verdict ->
+                            "it " + verdict + ". Members refuse it, so stop it. If the shard was restored on it,"
+                                    + " stop the other hosts instead, and run this again"
+                                    + (check == null ? "" : ". Otherwise, clone it.\n" + check.recipe(host)))
                     .ifPresent(text -> findings.add(finding(Level.BREAKS_PROMISE, host, "primary", text)));
         }
         if (primaries.size() > 1) {
-            findings.add(new Finding(
-                    Level.BREAKS_PROMISE,
-                    shard.name(),
-                    "primary",
-                    UnfitServers.severalPrimaries(primaries)
-                            + "Their timelines do not show that one has replaced the other, so each may have writes that"
-                            + " the other lacks. Compare their rows, stop all but the one to keep, and run this again"));
+            findings.add(
+                    new Finding(
+                            Level.BREAKS_PROMISE,
+                            shard.name(),
+                            "primary",
+                            UnfitServers.severalPrimaries(primaries)
+                                    + "Their timelines do not show that one has replaced the other, so each may have writes that"
+                                    + " the other lacks. Compare their rows, stop all but the one to keep, and run this again"));
         }
         return findings;
     }

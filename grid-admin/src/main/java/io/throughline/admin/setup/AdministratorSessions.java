@@ -1,6 +1,5 @@
 package io.throughline.admin.setup;
 
-import io.throughline.mapstore.shard.Succession;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ConnectionsConfig;
@@ -11,6 +10,7 @@ import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.shard.Succession;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,8 +2,6 @@ package io.throughline.admin.setup;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.function.Function;
-import java.util.Optional;
 import io.throughline.admin.setup.ReplicationState.Slot;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Names the standbys of a shard that can't catch up, now or after their next absence, and says how to make or mend one. */
@@ -53,7 +53,11 @@ public final class StandbyCheck {
      * @param servers those that answered, the primary included
      * @param objections why a host must not be replaced with a clone of the primary
      */
-    public StandbyCheck(ShardConfig shard, ReplicationState primary, List<ReplicationState> servers, Function<HostAndPort, Optional<String>> objections) {
+    public StandbyCheck(
+            ShardConfig shard,
+            ReplicationState primary,
+            List<ReplicationState> servers,
+            Function<HostAndPort, Optional<String>> objections) {
         this.objections = objections;
         this.shard = shard;
         this.primary = primary;

@@ -3,7 +3,6 @@ package io.throughline.admin.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Optional;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
@@ -12,6 +11,7 @@ import io.throughline.mapstore.shard.Receivers.Kind;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +79,8 @@ class StandbyLayoutTest {
                 A, true, "", new Secret(""), "", "", "b", false, Map.of("b", ReplicationState.Slot.LOST), List.of());
         ReplicationState standby =
                 new ReplicationState(B, false, "", new Secret(""), "", "b", "a", false, Map.of(), List.of());
-        StandbyCheck check = new StandbyCheck(new ShardConfig("s", List.of(A, B)), primary, List.of(primary, standby), _ -> Optional.empty());
+        StandbyCheck check = new StandbyCheck(
+                new ShardConfig("s", List.of(A, B)), primary, List.of(primary, standby), _ -> Optional.empty());
 
         assertThat(check.findings(Map.of(A, 10L, B, 20L)).get(0).text())
                 .contains("pg_create_physical_replication_slot('b')")

@@ -1,23 +1,23 @@
 package io.throughline.cli.shards;
 
-import io.throughline.mapstore.config.ShardConfig;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.Map;
 import io.throughline.admin.FormerPrimaries;
 import io.throughline.admin.Inspection;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.MoveState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Asks nodes what they are, side by side, so that one that is silent costs its own timeout only. */
 public final class NodeProbe {
@@ -62,7 +62,9 @@ public final class NodeProbe {
 
     private static NodeState judged(NodeState state, FormerPrimaries formers) {
         return state.role() == Role.PRIMARY
-                ? formers.verdictOn(state.node().host()).map(state::asFormerPrimary).orElse(state)
+                ? formers.verdictOn(state.node().host())
+                        .map(state::asFormerPrimary)
+                        .orElse(state)
                 : state;
     }
 

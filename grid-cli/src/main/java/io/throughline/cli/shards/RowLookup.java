@@ -83,8 +83,7 @@ public final class RowLookup {
             }
         }
         for (ShardNode node : asked) {
-            formers
-                    .verdictOn(node.host())
+            formers.verdictOn(node.host())
                     .ifPresent(verdict -> rows.put(node.name(), new Found(Optional.empty(), verdict)));
         }
         return new OnShard(shard, rows);

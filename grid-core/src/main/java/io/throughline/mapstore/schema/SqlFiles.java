@@ -22,9 +22,12 @@ public final class SqlFiles {
     /** Lists the scripts that a table needs after its migrations, which leave no trace in the history. */
     public static List<String> laterScripts(Table table) {
         if (table.has(Trait.PLAIN)) {
-            return List.of("expiry/column.sql", "expiry/lifetimes.sql", "expiry/plain_writers.sql", "expiry/statistics.sql");
+            return List.of(
+                    "expiry/column.sql", "expiry/lifetimes.sql", "expiry/plain_writers.sql", "expiry/statistics.sql");
         }
-        return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql", "expiry/own_lifetime.sql", "expiry/statistics.sql") : List.of();
+        return table.has(Trait.ROW_ENDS)
+                ? List.of("expiry/column.sql", "expiry/own_lifetime.sql", "expiry/statistics.sql")
+                : List.of();
     }
 
     public static String script(String name, Map<String, String> placeholders) {

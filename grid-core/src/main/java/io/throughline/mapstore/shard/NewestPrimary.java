@@ -97,7 +97,7 @@ final class NewestPrimary {
                         candidate,
                         history.timeline(),
                         history.evidenceOf(successor.get())
-+ ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
+                                + ". Stop it. If the shard was restored there, stop the other host instead, and clone it again");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -57,8 +57,8 @@ public final class Succession {
             return Optional.of(host + " belongs to another PostgreSQL cluster than " + primary);
         }
         if (own != null && own.timeline() > source.timeline()) {
-            return Optional.of(host + " is on timeline " + own.timeline() + ", and " + primary + " only on "
-                    + source.timeline());
+            return Optional.of(
+                    host + " is on timeline " + own.timeline() + ", and " + primary + " only on " + source.timeline());
         }
         if (source.leadsMostOf(hosts.size(), beside(primary).values())) {
             return Optional.empty();

@@ -60,8 +60,12 @@ public final class Events {
             @Override
             public void memberRemoved(MembershipEvent event) {
                 Member member = event.getMember();
-                add("left", Addresses.of(member), MemberIdentity.hasHandedOver(member)
-                        ? "left the grid after handing its partitions over" : "left the grid, or was lost");
+                add(
+                        "left",
+                        Addresses.of(member),
+                        MemberIdentity.hasHandedOver(member)
+                                ? "left the grid after handing its partitions over"
+                                : "left the grid, or was lost");
             }
         });
         hazelcast.getPartitionService().addMigrationListener(new Migrations());

@@ -1,9 +1,8 @@
 package io.throughline.member.console;
 
-import com.hazelcast.cluster.MembershipEvent;
-import com.hazelcast.cluster.MembershipAdapter;
-import java.util.function.IntSupplier;
 import com.hazelcast.cluster.Member;
+import com.hazelcast.cluster.MembershipAdapter;
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.ExecutionCallback;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IExecutorService;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ final class OtherMembers {
     private final Map<UUID, Known> members = new HashMap<>();
 
     OtherMembers(HazelcastInstance hazelcast, IntSupplier intendedSize, LongSupplier nanoTime) {
-this.intendedSize = intendedSize;
+        this.intendedSize = intendedSize;
         this.hazelcast = hazelcast;
         this.executor = hazelcast.getExecutorService(EXECUTOR);
         this.nanoTime = nanoTime;
@@ -150,11 +150,15 @@ this.intendedSize = intendedSize;
                 known.goneNanos = now;
             }
         });
-        long size = hazelcast.getCluster().getMembers().stream().filter(member -> !member.isLiteMember()).count();
+        long size = hazelcast.getCluster().getMembers().stream()
+                .filter(member -> !member.isLiteMember())
+                .count();
         boolean isComplete = size >= intendedSize.getAsInt();
         members.values()
                 .removeIf(known -> known.isGone
-                        && ((known.hasHandedOver && isComplete) || addresses.contains(known.address) || now - known.goneNanos > REMEMBERED.toNanos()));
+                        && ((known.hasHandedOver && isComplete)
+                                || addresses.contains(known.address)
+                                || now - known.goneNanos > REMEMBERED.toNanos()));
         members.entrySet().stream()
                 .filter(member -> member.getValue().isGone)
                 .sorted(Comparator.comparingLong(member -> now - member.getValue().goneNanos))

@@ -1,6 +1,5 @@
 package io.throughline.localpostgres.binaries;
 
-import java.util.Optional;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.Progress;
@@ -17,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,11 +55,15 @@ public final class BinaryCache {
         }
         // Java takes user.home from the password file, whatever HOME says.
         Path home = folderIn("HOME").orElseGet(() -> Path.of(System.getProperty("user.home")));
-        return folderIn("XDG_CACHE_HOME").orElseGet(() -> home.resolve(".cache")).resolve("throughline");
+        return folderIn("XDG_CACHE_HOME")
+                .orElseGet(() -> home.resolve(".cache"))
+                .resolve("throughline");
     }
 
     private static Optional<Path> folderIn(String variable) {
-        return Optional.ofNullable(System.getenv(variable)).filter(name -> !name.isBlank()).map(Path::of);
+        return Optional.ofNullable(System.getenv(variable))
+                .filter(name -> !name.isBlank())
+                .map(Path::of);
     }
 
     public Binaries open() {

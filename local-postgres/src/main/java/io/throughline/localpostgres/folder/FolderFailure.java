@@ -28,8 +28,8 @@ public final class FolderFailure {
                 || words.contains("permission denied")) {
             return new LocalPostgresException(
                     Code.FOLDER_NOT_WRITABLE,
-                    path + " cannot be written (" + failure
-                            + "). Give this user the right to write there, or " + otherFolder + ".",
+                    path + " cannot be written (" + failure + "). Give this user the right to write there, or "
+                            + otherFolder + ".",
                     failure);
         }
         return new LocalPostgresException(

@@ -62,7 +62,8 @@ class SchemaMigrationTest {
         assertThat(database.query("shard-1", large)).isEmpty();
 
         database.execute(
-                "shard-1", "ALTER TABLE visits.entries ALTER lifetime SET STATISTICS -1, ALTER expires_at SET STATISTICS 50");
+                "shard-1",
+                "ALTER TABLE visits.entries ALTER lifetime SET STATISTICS -1, ALTER expires_at SET STATISTICS 50");
         SchemaMigration.migrate(config);
         assertThat(database.query("shard-1", large)).containsExactly("expires_at");
     }

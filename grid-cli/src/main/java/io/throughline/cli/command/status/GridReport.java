@@ -49,7 +49,10 @@ record GridReport(
     boolean ready() {
         return (supervision == null || supervision.phase() == GridState.Phase.RUNNING)
                 && members.stream().allMatch(member -> member.state().ready())
-                && shardsInUse().stream().allMatch(shard -> shard.writable() && shard.primaries() == 1 && shard.formerPrimaries().isEmpty());
+                && shardsInUse().stream()
+                        .allMatch(shard -> shard.writable()
+                                && shard.primaries() == 1
+                                && shard.formerPrimaries().isEmpty());
     }
 
     List<ShardStatus> shardsInUse() {

@@ -1,15 +1,15 @@
 package io.throughline.cli.command.status;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.throughline.admin.CurrentShards;
 import io.throughline.cli.client.ShardLoads;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeState.Standby;
 import io.throughline.mapstore.internal.Finding;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

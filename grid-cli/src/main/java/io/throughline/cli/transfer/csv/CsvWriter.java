@@ -27,7 +27,8 @@ public record CsvWriter(TimeColumns times) implements EntryWriter {
 
     @Override
     public String entry(String key, String value, EntryEnd end) {
-        String line = (RoundNumbers.mayBeRounded(key) ? quoted(key) : field(key)) + "," + field(value) + times.cells(end, text -> text) + "\n";
+        String line = (RoundNumbers.mayBeRounded(key) ? quoted(key) : field(key)) + "," + field(value)
+                + times.cells(end, text -> text) + "\n";
         // Without quotes, these would be read as a second header, or as the dashes that sqlcmd puts below one.
         return line.equals(HEADER) || line.matches("---,-{5,}+\n") ? "\"" + key + "\"," + value + "\n" : line;
     }

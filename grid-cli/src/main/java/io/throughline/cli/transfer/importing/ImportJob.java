@@ -51,7 +51,14 @@ public final class ImportJob {
      * @param repeated lines that had the key of an earlier line of this run
      * @param skippedAll whether the import skipped entries and wrote none, earlier runs included
      */
-    public record Report(long written, long skipped, long expired, long repeated, long fromLine, double seconds, boolean skippedAll) {}
+    public record Report(
+            long written,
+            long skipped,
+            long expired,
+            long repeated,
+            long fromLine,
+            double seconds,
+            boolean skippedAll) {}
 
     public ImportJob(
             ImportFile file,
@@ -215,7 +222,8 @@ public final class ImportJob {
                 : " " + importer.expired() + " had expired, and " + (importer.expired() == 1 ? "was" : "were")
                         + " left out.";
         return importer.written() + (importer.written() == 1 ? " entry was" : " entries were") + " written" + skipped
-                + "." + expired + importer.repeated().summary().map(text -> " " + text).orElse("") + wayOn;
+                + "." + expired
+                + importer.repeated().summary().map(text -> " " + text).orElse("") + wayOn;
     }
 
     private String wayOn(Importer importer, ImportCheckpoint checkpoint) {

@@ -103,7 +103,8 @@ final class RepeatedKeys {
                     count > named.size() ? ", and others" : ""));
         }
         if (forgot) {
-            sentences.add(String.format(Locale.ROOT, "Only repeats of the first %,d keys were looked for.", remembered));
+            sentences.add(
+                    String.format(Locale.ROOT, "Only repeats of the first %,d keys were looked for.", remembered));
         }
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
