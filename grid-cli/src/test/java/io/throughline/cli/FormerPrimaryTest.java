@@ -1,5 +1,6 @@
 package io.throughline.cli;
 
+import static java.util.Objects.requireNonNull;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class FormerPrimaryTest {
                         PortClaims.untilExit(1).getFirst()));
         Files.writeString(folder.resolve("throughline.yaml"), """
                 members: 1
-                database: {name: postgres, user: postgres, password-file: "%1$s"}
+                database: {name: postgres, user: member, password-file: "%1$s"}
                 migration: {user: postgres, password-file: "%1$s"}
                 maps: {kv: {value-format: text}}
                 shards: {shard-1: {hosts: ["%2$s", "%3$s", "%4$s"]}}
@@ -60,6 +61,7 @@ class FormerPrimaryTest {
         await().until(
                         () -> first.one("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"),
                         "2"::equals);
+        first.execute("postgres", "CREATE ROLE member LOGIN PASSWORD '" + first.password() + "' IN ROLE pg_read_all_stats");
         Throughline.migrate(folder.resolve("throughline.yaml"), null);
     }
 
@@ -110,8 +112,8 @@ class FormerPrimaryTest {
                 NodeConnections.of(config), config.shards().getFirst(), (_, primary, _) -> primary, System.nanoTime());
         assertThat(visits.run().seen()).containsEntry(HostAndPort.parse(second.address()), true);
 
-        Administrator administrator = new Administrator(config.database().credentials(), null);
-        try (Connection connection = new ShardServers(config, () -> new Secret(""))
+        Administrator administrator = new Administrator(requireNonNull(config.migration()).credentials(), null, null);
+        try (Connection connection = new ShardServers(config, () -> new Secret("unused"))
                 .connect(config.shards().getFirst(), administrator)) {
             assertThat(connection.getMetaData().getURL()).contains(second.address());
         }

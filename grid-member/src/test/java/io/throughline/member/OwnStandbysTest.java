@@ -206,6 +206,14 @@ class OwnStandbysTest {
     }
 
     @Test
+    void init_says_how_to_make_the_standbys_of_a_new_primary() {
+        HandMadeServer standby = host(primary.standby(""));
+        standby.stop();
+
+        assertThat(apply().remarks()).contains("To make " + standby.address() + " a standby", "mv FOLDER FOLDER.before");
+    }
+
+    @Test
     void a_subscriber_is_no_standby_for_init_or_for_its_script() throws IOException {
         HandMadeServer standby = primary.standby("far");
         cleanUp.push(standby::close);
