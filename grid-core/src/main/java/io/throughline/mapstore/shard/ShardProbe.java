@@ -34,7 +34,7 @@ public final class ShardProbe {
                    current_setting('synchronous_commit'),
                    current_setting('fsync') = 'on',
                    pg_has_role('pg_read_all_stats', 'usage'),
-                   ARRAY(SELECT class.oid::regclass::text
+                   ARRAY(SELECT format('%s.%I', class.relnamespace::regnamespace, class.relname)
                          FROM own LEFT JOIN pg_partition_tree(own.oid) AS part ON true
                          JOIN pg_class AS class ON class.oid = coalesce(part.relid, own.oid)
                          WHERE class.relkind = 'r' AND class.relpersistence <> 'p' ORDER BY 1),
