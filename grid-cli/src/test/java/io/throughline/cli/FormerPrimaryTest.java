@@ -1,7 +1,7 @@
 package io.throughline.cli;
 
-import static java.util.Objects.requireNonNull;
 import static io.throughline.localpostgres.patience.Patience.await;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.admin.Inspection;
@@ -61,7 +61,8 @@ class FormerPrimaryTest {
         await().until(
                         () -> first.one("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"),
                         "2"::equals);
-        first.execute("postgres", "CREATE ROLE member LOGIN PASSWORD '" + first.password() + "' IN ROLE pg_read_all_stats");
+        first.execute(
+                "postgres", "CREATE ROLE member LOGIN PASSWORD '" + first.password() + "' IN ROLE pg_read_all_stats");
         Throughline.migrate(folder.resolve("throughline.yaml"), null);
     }
 
@@ -112,7 +113,8 @@ class FormerPrimaryTest {
                 NodeConnections.of(config), config.shards().getFirst(), (_, primary, _) -> primary, System.nanoTime());
         assertThat(visits.run().seen()).containsEntry(HostAndPort.parse(second.address()), true);
 
-        Administrator administrator = new Administrator(requireNonNull(config.migration()).credentials(), null, null);
+        Administrator administrator =
+                new Administrator(requireNonNull(config.migration()).credentials(), null, null);
         try (Connection connection = new ShardServers(config, () -> new Secret("unused"))
                 .connect(config.shards().getFirst(), administrator)) {
             assertThat(connection.getMetaData().getURL()).contains(second.address());

@@ -210,7 +210,8 @@ class OwnStandbysTest {
         HandMadeServer standby = host(primary.standby(""));
         standby.stop();
 
-        assertThat(apply().remarks()).contains("To make " + standby.address() + " a standby", "mv FOLDER FOLDER.before");
+        assertThat(apply().remarks())
+                .contains("To make " + standby.address() + " a standby", "mv FOLDER FOLDER.before");
     }
 
     @Test
