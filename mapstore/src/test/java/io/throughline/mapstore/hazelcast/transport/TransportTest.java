@@ -187,6 +187,8 @@ class TransportTest {
 
     @Test
     void a_member_of_another_authority_or_without_tls_stops_and_explains() throws IOException {
+        // The shards would refuse the member before it tries to join.
+        database.hosts().keySet().forEach(shard -> database.execute(shard, "DELETE FROM throughline.secured"));
         assertCannotJoin("", hostAndPort(), "requires TLS");
         assertCannotJoin(
                 security(files(foreign, DEFAULT_MEMBER_NAME, DAY, foreign, ours), "require"),
