@@ -2,11 +2,15 @@
 
 import socket
 import threading
+import time
 from collections.abc import Iterator
 
 import pytest
 import throughline
 from grid_under_test import GridUnderTest
+from hazelcast.client import HazelcastClient
+from hazelcast.connection import ConnectionManager
+from hazelcast.errors import HazelcastClientNotActiveError
 from test_locks import eventually
 from test_signals import TimeLimit, time_limit
 
@@ -33,6 +37,34 @@ def address_of(listener: socket.socket) -> str:
 def test_one_address_needs_no_list(grid: GridUnderTest, key: str):
     with throughline.connect(grid.settings_file, grid.members[0], timeout=60) as resilient:
         assert not resilient.map("kv").get(key)
+
+
+@pytest.fixture
+def slow_network(monkeypatch: pytest.MonkeyPatch) -> None:
+    connect = ConnectionManager._get_or_connect_to_address
+    monkeypatch.setattr(ConnectionManager, "_get_or_connect_to_address", lambda *arguments: time.sleep(1) or connect(*arguments))
+
+
+def test_connect_waits_for_a_member_despite_async_start(grid: GridUnderTest, key: str, slow_network):
+    with throughline.connect(grid.settings_file, grid.members, timeout=60, async_start=True) as resilient:
+        assert not resilient.map("kv").get(key)
+
+
+def test_open_waits_for_a_client_with_async_start(grid: GridUnderTest, key: str, slow_network):
+    client = HazelcastClient(
+        cluster_name="throughline", cluster_members=list(grid.members), custom_serializers=throughline.SERIALIZERS, async_start=True
+    )
+    try:
+        with throughline.ResilientGrid.open(client, grid.settings_file) as resilient:
+            assert not resilient.map("kv").get(key)
+    finally:
+        client.shutdown()
+
+
+def test_open_ends_when_a_client_with_async_start_gives_up(grid: GridUnderTest, listener):
+    client = HazelcastClient(cluster_members=[address_of(listener)], async_start=True, cluster_connect_timeout=0.5)
+    with pytest.raises(HazelcastClientNotActiveError, match=f"shut down while it waited for a member.*{address_of(listener)}"):
+        throughline.ResilientGrid.open(client, grid.settings_file)
 
 
 def test_a_wait_is_logged_with_its_reason_and_ends_at_the_timeout(grid: GridUnderTest, listener, caplog, no_thread_is_left):

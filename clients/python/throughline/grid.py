@@ -60,7 +60,7 @@ def connect(
     Raises SettingsError. In a registry of prometheus_client, such as its REGISTRY, it registers its metrics.
 
     It waits until it has reached a member, and logs a warning with the reason from time to time. If `timeout` is given, it raises
-    TimeoutError after so many seconds.
+    TimeoutError after so many seconds. The option async_start has no effect.
 
     The maps in near_cached_maps get a Near Cache, so this client sees the writes of others to them a little later
     (:func:`near_cache_options`).
@@ -100,6 +100,8 @@ def _connect(
         # By default the pause between tries to reconnect grows to 30 s, and puts would bypass restarted members for as long.
         "retry_max_backoff": 2,
         **near_cache_options(near_cached_maps, **hazelcast_options),
+        # The grid cannot open before a member has answered.
+        "async_start": False,
     }
     serializers = {**options.pop("custom_serializers", {}), **SERIALIZERS}
     client = wait.client(custom_serializers=serializers, **options)
@@ -192,13 +194,16 @@ class ResilientGrid:
         """With a client of the application's own, made with ``custom_serializers=throughline.SERIALIZERS``.
 
         It stays the application's to shut down. Raises SettingsError. The registry is as in :func:`connect`.
+        If the client was made with async_start, this waits until it has reached a member.
         """
+        wait = MemberWait(hazelcast._config.cluster_members, hazelcast._config.cluster_name)
 
         def open() -> ResilientGrid:
+            wait.until_started(hazelcast)
             settings = _settings_of(hazelcast, throughline_yaml)
             return ResilientGrid(settings, hazelcast, first_routes(settings), owns_client=False, registry=registry)
 
-        return MemberWait((), "").run(open, None)
+        return wait.run(open, None)
 
     @property
     def hazelcast(self) -> HazelcastClient:

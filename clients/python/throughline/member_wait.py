@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 
 from hazelcast.client import HazelcastClient
+from hazelcast.errors import ClientOfflineError, HazelcastClientNotActiveError
 
 from throughline import main_thread
 from throughline.futures import started, succeeded
@@ -16,6 +17,7 @@ _log = logging.getLogger("throughline")
 
 _FIRST_REPORT_SECONDS = 3.0
 _LONGEST_SILENCE_SECONDS = 30.0
+_LOOK_SECONDS = 0.05
 
 # gevent and eventlet replace this function. Neither Hazelcast's client nor this one works if they do so after its import.
 _GET_IDENT = threading.get_ident
@@ -23,6 +25,14 @@ _GET_IDENT = threading.get_ident
 
 class _Closable(Protocol):
     def close(self) -> None: ...
+
+
+def _has_started(client: Any) -> bool:
+    try:
+        client._connection_manager.check_invocation_allowed()
+    except (ClientOfflineError, OSError):
+        return False
+    return bool(client.cluster_service.get_members())
 
 
 class MemberWait:
@@ -99,6 +109,15 @@ class MemberWait:
         client = Client(cluster_name=self._cluster_name, cluster_members=list(self._members), **options)
         self._is_asking_members = False
         return client
+
+    def until_started(self, client: HazelcastClient) -> None:
+        """A client with async_start knows neither members nor partitions at first, and refuses calls. Raises what ends the wait."""
+        self._is_asking_members = True
+        while client._config.async_start and not _has_started(client):
+            if self._is_abandoned or not client.lifecycle_service.is_running():
+                raise HazelcastClientNotActiveError(f"The Hazelcast client was shut down while it waited {self._for_whom()}")  # type: ignore[no-untyped-call]
+            time.sleep(_LOOK_SECONDS)
+        self._is_asking_members = False
 
     def _watch(self, client: HazelcastClient) -> None:
         """Hazelcast calls its manager's `_connect` for each try of an address, once the client can be shut down (5.7)."""
