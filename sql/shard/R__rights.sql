@@ -14,8 +14,11 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".backup_claim TO "${member_ro
 -- Members write receipts for attempts, and resilient clients ask for them.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".receipt, "${schema}".receipt_writer TO "${member_role}";
 GRANT EXECUTE ON FUNCTION "${schema}".taken_attempts TO "${member_role}";
--- Members list their batches, and look them up after a lost answer.
+-- Members list their batches, look them up after a lost answer, and shrink the list after a dump.
 GRANT SELECT, INSERT, DELETE ON "${schema}".committed_batch TO "${member_role}";
+GRANT EXECUTE ON FUNCTION "${schema}".shrink_committed_batch TO "${member_role}";
+-- Members and resilient clients ask whether a restored shard has been checked.
+GRANT EXECUTE ON FUNCTION "${schema}".is_unserved_since_restore TO "${member_role}";
 -- Members end the sessions of senders that have stalled.
 GRANT EXECUTE ON FUNCTION "${schema}".waiting_senders, "${schema}".waiting_senders_as_owner TO "${member_role}";
 

@@ -50,6 +50,7 @@ class MovableShards:
             sql.execute(_script("map/V1__entries.sql", "kv"))
             sql.execute("GRANT USAGE ON SCHEMA throughline, kv TO throughline")
             sql.execute("GRANT ALL ON ALL TABLES IN SCHEMA throughline, kv TO throughline")
+            sql.execute("GRANT EXECUTE ON FUNCTION throughline.is_unserved_since_restore TO throughline")
             sql.execute("INSERT INTO throughline.grid VALUES (%s, %s, now())", [uuid.UUID(int=0), shard])
             for name, owned in ((SOURCE, list(range(_PARTITIONS))), (RECEIVER, [])):
                 sql.execute("INSERT INTO throughline.shard_map VALUES (%s, %s, %s)", [name, _PARTITIONS, owned])

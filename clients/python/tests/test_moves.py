@@ -5,6 +5,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, suppress
+from pathlib import Path
 
 import pytest
 import throughline
@@ -77,14 +78,34 @@ def test_the_start_waits_for_shards_that_have_no_tables_yet(connect, database):
 def test_a_shard_that_lacks_a_schema_migration_is_refused_until_it_has_it(connect, database):
     refusal = "shard-1: its schema throughline is missing, or is older than this program. Run grid-member migrate"
     kv = connect("1100ms", connections={"socket-timeout": "1s"}).map("kv")
-    database.sql[SOURCE].execute("ALTER FUNCTION throughline.check_version RENAME TO hidden")
+    database.sql[SOURCE].execute("ALTER FUNCTION throughline.is_unserved_since_restore RENAME TO hidden")
     database.end_sessions(SOURCE)
 
     with pytest.raises(throughline.SettingsError, match=refusal):
         connect()
     wait_for_failure(lambda: kv.put_if_absent(fresh_key(), "refused"), refusal)
 
-    database.sql[SOURCE].execute("ALTER FUNCTION throughline.hidden RENAME TO check_version")
+    database.sql[SOURCE].execute("ALTER FUNCTION throughline.hidden RENAME TO is_unserved_since_restore")
+
+    def is_served():
+        with suppress(throughline.ThroughlineError):
+            return kv.put_if_absent(fresh_key(), "stored").applied
+
+    wait_for(is_served)
+
+
+def test_a_restored_shard_is_refused_until_a_member_has_served_it(connect, database):
+    """Only the receiver knows of the move, and the client cannot reach it."""
+    database.enable()
+    database.publish()
+    database.sql[RECEIVER].execute("ALTER TABLE throughline.grid RENAME TO unreachable")
+    database.sql[SOURCE].execute((Path(__file__).parents[3] / "docker" / "pgbackrest" / "restored.sql").read_text())
+    kv = connect("1100ms", connections={"socket-timeout": "1s"}).map("kv")
+
+    wait_for_failure(lambda: kv.put_if_absent(fresh_key(), "lost"), "shard-1 was restored, and no member has served it since")
+    assert database.values(SOURCE) == []
+
+    database.sql[SOURCE].execute("INSERT INTO throughline.writer (member) VALUES (gen_random_uuid())")
 
     def is_served():
         with suppress(throughline.ThroughlineError):

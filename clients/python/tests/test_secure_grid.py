@@ -29,6 +29,8 @@ from throughline import (
     ThroughlineError,
 )
 from throughline.login import Login, reaches_members
+from throughline.routes import refuse_if_unserved
+from throughline.server import WrongShard
 
 pytestmark = pytest.mark.gate
 
@@ -105,6 +107,19 @@ def test_a_user_reads_from_standbys(shop: ResilientGrid) -> None:
 def test_a_user_does_not_take_an_archiver_for_a_standby(secure: SecureGrid, shop: ResilientGrid, key: str) -> None:
     with secure.grid.superuser("shard-1") as superuser, Replication(superuser).waiting_for("ANY 1 (archiver)"), archiver(secure.grid):
         assert "NOT_REPLICATED" in error_of(shop.map("kv").put_if_absent, key, "value")
+
+
+def test_a_user_learns_of_a_restore_and_nothing_else_about_the_writers(secure: SecureGrid, shop: ResilientGrid) -> None:
+    """The restore is rolled back, because it would fence the member."""
+    with secure.grid.superuser("shard-1") as sql, sql.transaction(force_rollback=True):
+        sql.execute((Path(__file__).parents[3] / "docker" / "pgbackrest" / "restored.sql").read_text())
+        rights = """SELECT has_function_privilege(role, 'throughline.is_unserved_since_restore()', 'EXECUTE'),
+            has_any_column_privilege(role, 'throughline.writer', 'SELECT'),
+            has_function_privilege(role, 'throughline.shrink_committed_batch()', 'EXECUTE') FROM unnest('{shop,public}'::name[]) AS role"""
+        assert sql.execute(rights).fetchall() == [(True, False, False), (False, False, False)]
+        sql.execute("SET LOCAL ROLE shop")
+        with pytest.raises(WrongShard, match="was restored"):
+            refuse_if_unserved(sql, "shard-1")
 
 
 def test_a_forbidden_map_is_refused_only_when_it_is_asked_for(shop: ResilientGrid) -> None:

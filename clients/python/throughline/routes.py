@@ -82,6 +82,18 @@ def refuse_if_restored(connection: psycopg.Connection[Any], shard: str, last_mov
         )
 
 
+def refuse_if_unserved(connection: psycopg.Connection[Any], shard: str) -> None:
+    """Raises WrongShard. A restored shard does not know of later moves, and the shard that does may be down.
+
+    Members start only when they have ruled that out, so a client waits for them.
+    """
+    if connection.execute("SELECT throughline.is_unserved_since_restore()").fetchone() == (True,):
+        raise WrongShard(
+            f"{shard} was restored, and no member has served it since, so its partitions may have moved to another shard."
+            " Start the members, which check that (docs/operations/backup.md)"
+        )
+
+
 class KnownRoutes:
     """A client cannot make a decision durable as a member does. So it believes a version that only the deciding shard has shown for
     just as long as that shard shows it. It never goes back behind a version that another shard has shown. For one thread at a time."""

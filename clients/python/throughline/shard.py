@@ -28,7 +28,7 @@ from throughline.own_rights import Denial, OwnRights
 from throughline.pipeline import Rows
 from throughline.read_only import ReadOnlyWatch
 from throughline.reads import Read, WaitingReads, wait_for_company
-from throughline.routes import Placement, read_routes, refuse_if_restored
+from throughline.routes import Placement, read_routes, refuse_if_restored, refuse_if_unserved
 from throughline.rows import Column, Key
 from throughline.schema_version import require_current_schema
 from throughline.sending import Sending
@@ -520,6 +520,9 @@ class DirectShard:
         try:
             self._refuse_if_restored(connection, 0)
             require_current_schema(connection, self.name)
+            # The partitions of a single fixed shard cannot be anywhere else.
+            if connection.checked or len(self._settings.shards) > 1:
+                refuse_if_unserved(connection, self.name)
             self._guard = self._guard.for_role_of(connection)
         except psycopg.Error as failure:
             self._primary.failure = failure

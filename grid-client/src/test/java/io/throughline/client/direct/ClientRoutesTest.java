@@ -3,6 +3,8 @@ package io.throughline.client.direct;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.ShardConfig;
@@ -161,6 +163,29 @@ class ClientRoutesTest {
         database.execute(RECEIVER, undo);
         database.execute(RECEIVER, "SELECT pg_terminate_backend(pid, 60000)" + SESSIONS);
         awaitFailure(() -> read(onReceiver, 1, Duration.ofSeconds(1)), "restored from before its move in version 2");
+    }
+
+    /** Only the receiver knows of the move, and the new client cannot reach it. */
+    @Test
+    void a_restored_shard_is_refused_until_a_member_has_served_it() throws Exception {
+        client.close();
+        adopt(RECEIVER, RECEIVER, movedToReceiver());
+        database.execute(SOURCE, Files.readString(Path.of("../docker/pgbackrest/restored.sql")));
+        database.execute(RECEIVER, "ALTER TABLE throughline.grid RENAME TO unreachable");
+        client = DirectGrid.open(database.config(), meters);
+        kv = client.map("kv", String.class);
+
+        String refusal = "shard-1 was restored, and no member has served it since";
+        awaitFailure(() -> read(key, 1, Duration.ofMillis(1500)), refusal);
+        awaitFailure(() -> kv.put(key, "lost").run(null, new Sending(Duration.ofMillis(1500))), refusal);
+
+        database.execute(SOURCE, "INSERT INTO throughline.writer (member) VALUES (gen_random_uuid())");
+        assertThat(read(key, 1, TIMEOUT)).isEqualTo("old");
+    }
+
+    private Placement movedToReceiver() throws SQLException {
+        Placement before = StepwiseMove.placementOn(database, SOURCE);
+        return before.afterMove(before.shardMap().partitionsOf(SOURCE), SOURCE, RECEIVER);
     }
 
     @Test

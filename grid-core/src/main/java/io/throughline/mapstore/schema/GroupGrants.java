@@ -43,7 +43,7 @@ public final class GroupGrants {
               AND has_table_privilege(to_regrole(users), oid, 'SELECT') IS NOT TRUE
             UNION ALL
             SELECT format('GRANT EXECUTE ON FUNCTION throughline.%I TO %s', proname, users) FROM given, functions
-            WHERE proname IN ('refuse_new_key', 'may_guard', 'wal_senders', 'taken_attempts')
+            WHERE proname IN ('refuse_new_key', 'may_guard', 'wal_senders', 'taken_attempts', 'is_unserved_since_restore')
               AND has_function_privilege(to_regrole(users), oid, 'EXECUTE') IS NOT TRUE
             UNION ALL
             SELECT format('REVOKE EXECUTE ON FUNCTION throughline.%I FROM PUBLIC', proname) FROM functions

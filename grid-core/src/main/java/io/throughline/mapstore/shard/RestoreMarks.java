@@ -18,9 +18,7 @@ public final class RestoreMarks {
     private static final String COUNTERS_WAIT =
             "SELECT FROM pg_proc WHERE proname = 'refuse_restored_counters' AND pronamespace = to_regnamespace('throughline')";
 
-    private static final String IS_UNSERVED = """
-            SELECT FROM throughline.writer AS mark WHERE member = 'ffffffff-ffff-ffff-ffff-ffffffffffff'
-            AND NOT EXISTS (SELECT FROM throughline.writer WHERE NOT fenced OR fenced_at > mark.fenced_at)""";
+    private static final String IS_UNSERVED = "SELECT WHERE throughline.is_unserved_since_restore()";
 
     private RestoreMarks() {}
 

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.statement;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.Connection;
@@ -64,6 +65,11 @@ public final class CommittedBatches {
 
     public static void purgeThoseOfFencedWriters(Connection connection) throws SQLException {
         execute(connection, Sql.of(PURGE_FENCED));
+    }
+
+    /** Gives back the space that the list has taken beside an old snapshot, if that is over. Tells whether it has. */
+    public static boolean shrink(Connection connection) throws SQLException {
+        return Queries.holds(connection, "SELECT throughline.shrink_committed_batch()");
     }
 
     private static void execute(Connection connection, Sql sql) throws SQLException {

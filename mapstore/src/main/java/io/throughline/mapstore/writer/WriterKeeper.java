@@ -32,6 +32,9 @@ public final class WriterKeeper {
 
     private static final Duration BETWEEN_PURGES = Duration.ofHours(1);
 
+    /** The list of batches is nearly empty only for some seconds after each vacuum. */
+    private static final Duration BETWEEN_SHRINKS = Duration.ofSeconds(5);
+
     private static final Logger log = LoggerFactory.getLogger(WriterKeeper.class);
 
     private final ShardPool pool;
@@ -41,6 +44,7 @@ public final class WriterKeeper {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
     private Deadline nextPurge = Deadline.now();
+    private Deadline nextShrink = Deadline.after(BETWEEN_SHRINKS);
 
     /**
      * @param joined whether the member has joined: before, its list says nothing, and nobody else's shows it
@@ -90,6 +94,12 @@ public final class WriterKeeper {
             WriterSql.purge(connection, RETENTION);
             CommittedBatches.purgeThoseOfFencedWriters(connection);
             nextPurge = Deadline.after(BETWEEN_PURGES);
+        }
+        if (nextShrink.hasPassed()) {
+            nextShrink = Deadline.after(BETWEEN_SHRINKS);
+            if (CommittedBatches.shrink(connection)) {
+                log.info("The table throughline.committed_batch on {} had grown, and has been shrunk.", pool.shard());
+            }
         }
     }
 

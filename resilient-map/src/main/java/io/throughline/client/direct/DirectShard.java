@@ -84,6 +84,10 @@ final class DirectShard implements AutoCloseable {
 
     private void lookAt(Connection connection) throws SQLException {
         SchemaVersion.require(connection, hosts.name());
+        // The partitions of a single fixed shard cannot be anywhere else.
+        if (shards.isEnabled() || config.shards().size() > 1) {
+            primary.refuseIfUnserved(connection);
+        }
         guard = CommitGuard.of(config).forRoleOf(connection);
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.client.direct;
 
+import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.shard.ConnectionSource;
@@ -95,6 +96,19 @@ final class VerifiedPrimary implements ConnectionSource {
                     shard + " has version " + version
                             + " of the routes, so it was restored from before its move in version " + needed
                             + "; see docs/operations/backup.md",
+                    WRONG_SHARD);
+        }
+    }
+
+    /**
+     * A restored shard does not know of later moves, and the shard that does may be down. Members start only when they have ruled that
+     * out, so a client waits for them.
+     */
+    void refuseIfUnserved(Connection connection) throws SQLException {
+        if (RestoreMarks.isUnserved(connection)) {
+            throw new SQLException(
+                    shard + " was restored, and no member has served it since, so its partitions may have moved to another shard."
+                            + " Start the members, which check that (docs/operations/backup.md)",
                     WRONG_SHARD);
         }
     }
