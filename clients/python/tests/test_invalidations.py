@@ -167,6 +167,16 @@ def test_without_a_member_nothing_is_sent_until_one_is_back(told: Told):
     assert told.members.under_way == [("a", ["a"])]
 
 
+def test_the_sweeps_go_on_after_one_has_failed(told: Told, monkeypatch: pytest.MonkeyPatch):
+    told.of("a1")
+    with monkeypatch.context() as broken, pytest.raises(ZeroDivisionError):
+        broken.setattr(told.members, "owner", lambda _: 1 / 0)
+        told.sweep_after(1)
+    told.members.moved["a"] = "b"
+    told.sweep_after(1)
+    assert told.members.under_way[-1] == ("b", ["a1"])
+
+
 def test_a_sweep_does_not_look_at_each_key_that_waits_for_a_member(told: Told):
     told.members.is_connected = False
     told.of_all([f"a{number}" for number in range(1000)])

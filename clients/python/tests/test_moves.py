@@ -114,6 +114,18 @@ def test_a_restored_shard_is_refused_until_a_member_has_served_it(connect, datab
     wait_for(is_served)
 
 
+def test_the_routes_are_still_followed_after_an_unexpected_failure(connect, database, monkeypatch, caplog):
+    database.enable()
+    client = connect()
+    with monkeypatch.context() as broken:
+        broken.setattr("throughline.shard.read_routes", lambda *_: 1 / 0)
+        wait_for(lambda: all(f"reads the routes of {shard} has failed, and goes on" in caplog.text for shard in (SOURCE, RECEIVER)))
+    database.decide()
+    database.publish()
+
+    wait_for(lambda: owner(client) == RECEIVER)
+
+
 def test_no_call_fails_while_sessions_are_ended_and_partitions_move(connect, database):
     kv = connect().async_map("kv")
     done, keys = threading.Event(), []

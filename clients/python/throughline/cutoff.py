@@ -8,6 +8,7 @@ from itertools import count
 
 import psycopg
 
+from throughline.periodic_task import PeriodicTask
 from throughline.table_statements import NOW
 
 _MISSED = "throughline: this write has missed its cutoff"
@@ -40,7 +41,7 @@ class HeldFailures:
         self._running = False
 
     def report_at(self, moment: float, report: Callable[[], None]) -> None:
-        """Takes a moment of time.monotonic. The callback must neither block nor raise."""
+        """Takes a moment of time.monotonic. The callback must not block."""
         with self._changed:
             heapq.heappush(self._held, (moment, next(self._numbers), report))
             self._changed.notify_all()
@@ -49,6 +50,7 @@ class HeldFailures:
                 self._running = True
 
     def _run(self) -> None:
+        task = PeriodicTask("reports failed writes")
         while True:
             with self._changed:
                 while self._held and (left := self._held[0][0] - time.monotonic()) > 0:
@@ -58,7 +60,8 @@ class HeldFailures:
                     self._changed.notify_all()
                     return
                 *_, report = heapq.heappop(self._held)
-            report()
+            with task:
+                report()
 
     def await_all(self, seconds: float) -> None:
         with self._changed:

@@ -9,6 +9,7 @@ from hazelcast.errors import HazelcastError
 from hazelcast.proxy.topic import Topic
 
 from throughline.fallbacks import Fallbacks
+from throughline.periodic_task import PeriodicTask
 
 EVERY_SECONDS = 5.0
 
@@ -37,11 +38,13 @@ class FallbackReports:
         self._closed.set()
 
     def _run(self) -> None:
+        task = PeriodicTask("reports fallbacks to the members")
         while not self._closed.wait(EVERY_SECONDS):
-            try:
-                self._tell()
-            except HazelcastError:
-                _log.debug("no member heard of the fallbacks", exc_info=True)
+            with task:
+                try:
+                    self._tell()
+                except (HazelcastError, OSError):
+                    _log.debug("no member heard of the fallbacks", exc_info=True)
 
     def _tell(self) -> None:
         fallbacks = self._fallbacks.timings.from_shards

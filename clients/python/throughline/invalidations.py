@@ -273,6 +273,13 @@ class Invalidations:
             self._sweep_is_due = False
 
     def _sweep(self) -> None:
+        try:
+            self._repeat_and_end()
+        finally:
+            # A failure must not end the sweeps. Timeouts logs it.
+            self._plan_sweep()
+
+    def _repeat_and_end(self) -> None:
         """Also moves keys that are under way, because a call to a frozen member hangs until this client drops the connection."""
         now = self._clock()
         overdue = []
@@ -298,7 +305,6 @@ class Invalidations:
         self._partitions.send()
         self._notices.send(repeats=True)
         self._end(overdue)
-        self._plan_sweep()
 
     def pass_all_to_partitions(self) -> None:
         """A frozen member gets only one message of keys, but it finds the calls for all its partitions when it resumes."""

@@ -9,6 +9,7 @@ from psycopg_pool import PoolClosed
 from throughline.client_shards import ClientShards
 from throughline.operation import Operation, Verb
 from throughline.own_rights import OwnRights
+from throughline.periodic_task import PeriodicTask
 from throughline.settings import MapSettings
 from throughline.shard import DirectShard
 
@@ -31,9 +32,11 @@ class RightsWatch:
             threading.Thread(target=self._follow, args=(shard,), name=f"throughline-{shard.name}-rights", daemon=True).start()
 
     def _follow(self, shard: DirectShard) -> None:
+        task = PeriodicTask(f"reads this user's rights on {shard.name}", ends_with=(PoolClosed,))
         with suppress(PoolClosed):
             while not self._closed.wait(1) and not shard.is_retired:
-                shard.read_rights()
+                with task:
+                    shard.read_rights()
 
     def include(self, map: MapSettings) -> None:
         """A user's table has its full name only once it was looked up."""

@@ -6,6 +6,7 @@ from contextlib import suppress
 
 from psycopg_pool import PoolClosed
 
+from throughline.periodic_task import PeriodicTask
 from throughline.routes import Placement
 from throughline.shard import DirectShard
 
@@ -28,14 +29,16 @@ class RoutesWatch:
 
     def _run(self) -> None:
         last = None
+        task = PeriodicTask(f"reads the routes of {self._shard.name}", ends_with=(PoolClosed,))
         with suppress(PoolClosed):
             while not self._shard.is_retired:
                 self._woken.wait(_EVERY_SECONDS)
                 self._woken.clear()
-                if not self._enabled.is_set():
-                    self._shard.replace_ended_session()
-                elif last := self._shard.read_routes(last):
-                    self._hear(self._shard, last)
+                with task:
+                    if not self._enabled.is_set():
+                        self._shard.replace_ended_session()
+                    elif last := self._shard.read_routes(last):
+                        self._hear(self._shard, last)
 
     def await_end(self, seconds: float) -> None:
         """The watch ends when its shard has been closed."""

@@ -5,6 +5,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,6 +16,7 @@ from throughline import statements
 from throughline.connection import ShardConnection
 from throughline.failures import is_not_served
 from throughline.idle_column import FoundColumn, by_key
+from throughline.periodic_task import PeriodicTask
 from throughline.rows import Key
 from throughline.server import Server
 from throughline.settings import MapSettings, ReadFrom, Settings
@@ -106,13 +108,13 @@ class Standbys:
         return None
 
     def _connect(self) -> None:
+        task = PeriodicTask("connects to standbys")
         while True:
             for server in [self._unconnected.popleft() for _ in range(len(self._unconnected))]:
-                try:
-                    connection = ShardConnection.connect(server=server)
-                    self._ready.append(_Standby(server, connection))
-                except psycopg.Error:
-                    self._unconnected.append(server)
+                with task, suppress(psycopg.Error):
+                    self._ready.append(_Standby(server, ShardConnection.connect(server=server)))
+                    continue
+                self._unconnected.append(server)
             if self._closed.wait(_BETWEEN_LOOKS):
                 break
         for standby in self._ready:

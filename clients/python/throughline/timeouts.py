@@ -1,12 +1,11 @@
 """Calls back when a time has passed that is the same for all who ask, so that a queue will do."""
 
-import logging
 import threading
 import time
 from collections import OrderedDict
 from collections.abc import Callable
 
-_log = logging.getLogger("throughline")
+from throughline.periodic_task import PeriodicTask
 
 
 class Timeouts:
@@ -44,6 +43,7 @@ class Timeouts:
         self._thread.join()
 
     def _run(self) -> None:
+        task = PeriodicTask("acts on timeouts")
         while True:
             with self._changed:
                 while not self._closed and not self._due:
@@ -58,7 +58,5 @@ class Timeouts:
                     self._changed.wait(left)
                     continue
                 del self._due[callback]
-            try:
+            with task:
                 callback()
-            except Exception:
-                _log.exception("a timeout could not be acted on")

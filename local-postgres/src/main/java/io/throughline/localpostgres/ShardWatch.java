@@ -53,7 +53,7 @@ final class ShardWatch {
     private void poll() {
         try {
             judge.judge(lookout.probe(inWork::contains)).forEach(this::follow);
-        } catch (RuntimeException unexpected) {
+        } catch (RuntimeException | Error unexpected) {
             // The next look tries again; an exception out of here would end the watch.
             LOG.warn("A look at {} failed", shard.name(), unexpected);
         }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -11,10 +12,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.nio.serialization.DataSerializable;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
@@ -118,6 +121,18 @@ class ArchitectureTest {
             .haveFullyQualifiedName("io.throughline.mapstore.admin.GridInventory$Ask")
             .orShould()
             .haveFullyQualifiedName("io.throughline.mapstore.admin.MapStorage$Ask");
+
+    /** A scheduler drops a task at its first exception, and tells nobody. */
+    @ArchTest
+    static final ArchRule whoever_schedules_a_repetition_guards_it = classes()
+            .that(describe(
+                    "schedule a repetition",
+                    (JavaClass type) -> type.getMethodCallsFromSelf().stream()
+                            .anyMatch(call ->
+                                    call.getName().matches("schedule(WithRepetition|WithFixedDelay|AtFixedRate)"))))
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(PeriodicTask.class);
 
     @ArchTest
     static final ArchRule features_do_not_know_each_other =

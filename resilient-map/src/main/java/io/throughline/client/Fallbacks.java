@@ -6,6 +6,7 @@ import io.throughline.client.direct.DirectGrid;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.time.Duration;
@@ -68,7 +69,8 @@ final class Fallbacks implements AutoCloseable {
         shards.onShards(names -> meters.showLanes(names.stream().map(lanes::of).toList(), shards));
         long seconds = FallbackReports.EVERY_SECONDS;
         this.reports = new FallbackReports(hazelcast, meters, breakers);
-        var unused = timer.scheduleWithFixedDelay(reports, seconds, seconds, TimeUnit.SECONDS);
+        Runnable round = new PeriodicTask("reports fallbacks to the members").around(reports);
+        var unused = timer.scheduleWithFixedDelay(round, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */

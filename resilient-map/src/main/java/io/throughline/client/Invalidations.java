@@ -2,6 +2,7 @@ package io.throughline.client;
 
 import io.throughline.client.EvictionQueue.Eviction;
 import io.throughline.client.EvictionQueue.MapKey;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.Evictor.Way;
 import io.throughline.mapstore.internal.EvictionOutcome;
@@ -57,6 +58,7 @@ final class Invalidations {
     private final Evictor evictor;
     private final Overlay overlay;
     private final ScheduledExecutorService timer;
+    private final PeriodicTask sweeps = new PeriodicTask("tells the members of direct writes");
 
     /** The keys whose owner is not known wait under null. */
     private final Map<@Nullable UUID, EvictionQueue> queues = new HashMap<>();
@@ -343,7 +345,7 @@ final class Invalidations {
     /** Returns false if this client has been closed. */
     private boolean later(Duration delay, Runnable task) {
         try {
-            var unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            var unused = timer.schedule(sweeps.around(task), delay.toNanos(), TimeUnit.NANOSECONDS);
             return true;
         } catch (RejectedExecutionException closed) {
             return false;

@@ -1,6 +1,7 @@
 package io.throughline.client;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Timeouts {
     }
 
     private final Queue<Timeout> added = new ConcurrentLinkedQueue<>();
+    private final PeriodicTask sweeps = new PeriodicTask("times out calls");
     private final Thread sweeper = Daemons.unstarted("throughline-client-timeouts", this::sweepUntilClosed);
     private volatile boolean asleep;
     private volatile boolean closed;
@@ -38,7 +40,7 @@ final class Timeouts {
 
     /** After {@link #close}, the task runs at once. */
     Future<?> after(Duration delay, Runnable task) {
-        Timeout timeout = new Timeout(task, System.nanoTime() + delay.toNanos());
+        Timeout timeout = new Timeout(() -> sweeps.run(task::run), System.nanoTime() + delay.toNanos());
         // The sweeper sets or reads these flags before it looks into the queue, so one of the two sees the other.
         added.add(timeout);
         if (closed) {

@@ -3,6 +3,7 @@ package io.throughline.cli.local;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -10,13 +11,10 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts members again that have ended, and keeps grid.json true. */
 public final class GridWatch implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(GridWatch.class);
     private static final long LOOK_EVERY_MILLIS = 250;
     private static final int LOOKS_BETWEEN_MEMORIES = 8;
 
@@ -34,8 +32,11 @@ public final class GridWatch implements AutoCloseable {
         this.grid = grid;
         this.remember = remember;
         this.progress = progress;
-        var unused =
-                clock.scheduleWithFixedDelay(this::poll, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = clock.scheduleWithFixedDelay(
+                new PeriodicTask("watches " + grid.directory(), clock::isShutdown).around(this::poll),
+                LOOK_EVERY_MILLIS,
+                LOOK_EVERY_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Leaves this member to the caller until {@link #resume}. */
@@ -49,16 +50,11 @@ public final class GridWatch implements AutoCloseable {
     }
 
     private synchronized void poll() {
-        try {
-            grid.members().all().stream()
-                    .filter(member -> !ignored.contains(member.name()))
-                    .forEach(this::poll);
-            if (++looks % LOOKS_BETWEEN_MEMORIES == 0) {
-                remember.run();
-            }
-        } catch (RuntimeException e) {
-            // A watch that ended in silence would be worse than one that complains four times a second.
-            log.warn("the watch over {} failed and goes on", grid.directory(), e);
+        grid.members().all().stream()
+                .filter(member -> !ignored.contains(member.name()))
+                .forEach(this::poll);
+        if (++looks % LOOKS_BETWEEN_MEMORIES == 0) {
+            remember.run();
         }
     }
 

@@ -3,8 +3,6 @@ package io.throughline.client.direct;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.ShardConfig;
@@ -14,6 +12,8 @@ import io.throughline.mapstore.fixture.StepwiseMove;
 import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

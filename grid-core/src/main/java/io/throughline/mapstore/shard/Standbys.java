@@ -1,6 +1,7 @@
 package io.throughline.mapstore.shard;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.ShardConfig;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,7 @@ public final class Standbys implements AutoCloseable {
     private final String shard;
     private final List<Standby> hosts;
     private final AtomicInteger turn = new AtomicInteger();
+    private @Nullable List<String> connected;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param size connections to each standby, at most; with 0 none is ever opened */
@@ -38,16 +40,20 @@ public final class Standbys implements AutoCloseable {
     }
 
     private void run() {
-        List<String> before = null;
+        PeriodicTask task = new PeriodicTask("connects to the standbys of " + shard);
         do {
-            List<String> now =
-                    hosts.stream().filter(Standby::connect).map(Standby::host).toList();
-            if (!now.equals(before)) {
-                log.info("standbys of {} that loads can go to: {}", shard, now.isEmpty() ? "none" : now);
-            }
-            before = now;
+            task.run(this::connect);
         } while (!ended());
         hosts.forEach(Standby::close);
+    }
+
+    private void connect() {
+        List<String> now =
+                hosts.stream().filter(Standby::connect).map(Standby::host).toList();
+        if (!now.equals(connected)) {
+            log.info("standbys of {} that loads can go to: {}", shard, now.isEmpty() ? "none" : now);
+        }
+        connected = now;
     }
 
     private boolean ended() {

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.RoutesSource;
@@ -25,16 +26,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a member shows of the whole grid. It takes a sample every few seconds, and asks the others once a minute, so that what they
  * did is known when they are gone; all else happens while somebody looks. Thread-safe.
  */
 public final class Console implements AutoCloseable {
-
-    private static final Logger log = LoggerFactory.getLogger(Console.class);
 
     private static final int SAMPLES_BETWEEN_ASKS = 12;
 
@@ -96,18 +93,19 @@ public final class Console implements AutoCloseable {
         console.others.watch();
         grid.onRefusedJoin(events::refused);
         long seconds = Samples.EVERY.toSeconds();
-        var unused = console.timer.scheduleAtFixedRate(console::sample, seconds, seconds, TimeUnit.SECONDS);
+        PeriodicTask task = new PeriodicTask(
+                "takes the console's samples",
+                () -> console.timer.isShutdown()
+                        || !hazelcast.getLifecycleService().isRunning());
+        var unused =
+                console.timer.scheduleAtFixedRate(task.around(console::sample), seconds, seconds, TimeUnit.SECONDS);
         return console;
     }
 
     private void sample() {
-        try {
-            own.sample();
-            if (samplesTaken++ % SAMPLES_BETWEEN_ASKS == 0) {
-                others.ask();
-            }
-        } catch (RuntimeException e) {
-            log.debug("no sample this time, as the member is ending", e);
+        own.sample();
+        if (samplesTaken++ % SAMPLES_BETWEEN_ASKS == 0) {
+            others.ask();
         }
     }
 

@@ -2,6 +2,7 @@ package io.throughline.member.health;
 
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -76,18 +77,23 @@ final class MixedListener implements AutoCloseable {
     }
 
     private void acceptUntilClosed() {
+        PeriodicTask task = new PeriodicTask("accepts connections on the health port", server::isClosed);
         while (!server.isClosed()) {
-            visits.stream().filter(Visit::isOverdue).forEach(Visit::end);
-            try {
-                admit(new Visit(server.accept()));
-            } catch (SocketTimeoutException nobodyCame) {
-                // It is time to look at the deadlines.
-            } catch (IOException e) {
-                log.debug("The health port could not take a connection", e);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS));
-            }
+            task.run(this::acceptNext);
         }
         visits.forEach(Visit::end);
+    }
+
+    private void acceptNext() {
+        visits.stream().filter(Visit::isOverdue).forEach(Visit::end);
+        try {
+            admit(new Visit(server.accept()));
+        } catch (SocketTimeoutException nobodyCame) {
+            // It is time to look at the deadlines.
+        } catch (IOException e) {
+            log.debug("The health port could not take a connection", e);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS));
+        }
     }
 
     private void admit(Visit visit) {

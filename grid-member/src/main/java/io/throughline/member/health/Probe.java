@@ -1,9 +1,11 @@
 package io.throughline.member.health;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,9 +58,12 @@ public final class Probe<T> implements Checks, AutoCloseable {
     }
 
     private void askAgainAndAgain() {
+        PeriodicTask task = new PeriodicTask("probes " + name);
+        AtomicBoolean well = new AtomicBoolean();
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep((ask() ? PAUSE_WHEN_WELL : PAUSE_WHEN_UNWELL).toMillis());
+                task.run(() -> well.set(ask()));
+                Thread.sleep((well.getAndSet(false) ? PAUSE_WHEN_WELL : PAUSE_WHEN_UNWELL).toMillis());
             }
         } catch (InterruptedException e) {
             log.debug("The probe of {} ends", name);

@@ -8,6 +8,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -51,13 +52,16 @@ final class BackgroundAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
 
     private void write() {
+        PeriodicTask task = new PeriodicTask("writes the log");
         try {
             while (isStarted()) {
-                lines.doAppend(waiting.take());
-                long count = waiting.isEmpty() ? dropped.getAndSet(0) : 0;
-                if (count > 0) {
-                    lines.doAppend(noteOfDropped(count));
-                }
+                task.run(() -> {
+                    lines.doAppend(waiting.take());
+                    long count = waiting.isEmpty() ? dropped.getAndSet(0) : 0;
+                    if (count > 0) {
+                        lines.doAppend(noteOfDropped(count));
+                    }
+                });
                 unwritten.decrementAndGet();
             }
         } catch (InterruptedException stopped) {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.internal.MemberSecurity;
 import java.time.Instant;
@@ -71,7 +72,8 @@ final class ThrottlingAppender extends AppenderBase<ILoggingEvent> {
     @Override
     public void start() {
         super.start();
-        timer = getContext().getScheduledExecutorService().scheduleAtFixedRate(this::count, 5, 5, TimeUnit.SECONDS);
+        Runnable round = new PeriodicTask("counts repeated log lines").around(this::count);
+        timer = getContext().getScheduledExecutorService().scheduleAtFixedRate(round, 5, 5, TimeUnit.SECONDS);
     }
 
     @Override

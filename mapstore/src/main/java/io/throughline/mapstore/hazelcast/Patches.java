@@ -13,6 +13,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
@@ -343,14 +344,23 @@ public final class Patches implements AutoCloseable {
 
     /** The speed-ups leave work to threads that can get stuck. This thread hands such work to others. */
     private void watch(MapLanes lanes, EarlyLoads earlyLoads, GatheredMisses misses) {
+        // Each has its own task, so that one which keeps failing holds up none of the others.
+        List<Runnable> checks = List.of(
+                check("watches the lanes", () -> lanes.all().forEach(ShardLanes::checkProgress)),
+                check("watches early loads", earlyLoads::checkProgress),
+                check("times out gathered gets", misses::checkProgress),
+                check(
+                        "times out gathered writes",
+                        () -> Optional.ofNullable(writes).ifPresent(GatheredWrites::checkProgress)),
+                check("watches the member's connections", () -> PatchedNode.checkProgress(engine.getNode())));
         while (!closed) {
             LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
-            lanes.all().forEach(ShardLanes::checkProgress);
-            earlyLoads.checkProgress();
-            misses.checkProgress();
-            Optional.ofNullable(writes).ifPresent(GatheredWrites::checkProgress);
-            PatchedNode.checkProgress(engine.getNode());
+            checks.forEach(Runnable::run);
         }
+    }
+
+    private Runnable check(String name, Runnable round) {
+        return new PeriodicTask(name, () -> closed).around(round);
     }
 
     public List<PatchStatus> statuses() {

@@ -117,12 +117,13 @@ final class ConfiguredMaps {
         log.info("The maps of this member (docs/guides/drop-in.md#map-settings):");
         MapReport.table(settings.ofStart(), grid).forEach(line -> log.info("{}", line));
         if (hasPlainMaps()) {
-            member.repeat(this::compareLifetimes, Duration.ofSeconds(1));
-            member.repeat(this::reportAddedIndexes, Duration.ofSeconds(1));
+            member.repeat("compares the maps' lifetimes", this::compareLifetimes, Duration.ofSeconds(1));
+            member.repeat("reports added indexes", this::reportAddedIndexes, Duration.ofSeconds(1));
         }
         grid.tables().stream()
                 .filter(MapPatterns::yields)
                 .forEach(all -> member.repeat(
+                        "looks for unserved rows",
                         new UnservedRows(grid, settings, new SharedTable(all.schema()), shards),
                         Duration.ofSeconds(1)));
     }

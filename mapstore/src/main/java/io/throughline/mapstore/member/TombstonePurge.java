@@ -1,6 +1,7 @@
 package io.throughline.mapstore.member;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.table.Table;
@@ -45,14 +46,13 @@ final class TombstonePurge implements AutoCloseable {
     }
 
     private void run() {
+        PeriodicTask task = new PeriodicTask("purges tombstones", () -> closed.getCount() == 0);
         while (!ended(retention.dividedBy(LOOKS_A_RETENTION))) {
-            try {
+            task.run(() -> {
                 if (ours.getAsBoolean()) {
                     purge();
                 }
-            } catch (RuntimeException | Error fault) {
-                log.error("tombstones stay until the next look", fault);
-            }
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.migration;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
@@ -68,19 +69,24 @@ public final class TableWatch implements AutoCloseable {
     }
 
     private void repeat(ShardConfig shard) {
+        PeriodicTask task = new PeriodicTask("checks your tables on " + shard.name());
         try {
             while (hasOutage(shard) && !closed.await(BETWEEN_CHECKS.toMillis(), TimeUnit.MILLISECONDS)) {
-                try {
-                    check(shard, Duration.ZERO);
-                } catch (RuntimeException failure) {
-                    log.warn(
-                            "The tables on {} could not be checked again: {}",
-                            shard.name(),
-                            String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure)));
-                }
+                task.run(() -> checkAgain(shard));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void checkAgain(ShardConfig shard) {
+        try {
+            check(shard, Duration.ZERO);
+        } catch (RuntimeException failure) {
+            log.warn(
+                    "The tables on {} could not be checked again: {}",
+                    shard.name(),
+                    String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure)));
         }
     }
 

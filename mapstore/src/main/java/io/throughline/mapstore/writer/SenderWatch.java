@@ -2,6 +2,7 @@ package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,10 +58,12 @@ public final class SenderWatch implements AutoCloseable {
     }
 
     private void run() {
+        PeriodicTask task =
+                new PeriodicTask("looks for stalled senders on " + pool.shard(), () -> closed.getCount() == 0);
+        AtomicReference<Duration> pause = new AtomicReference<>(stalls.untilNextLook(System.nanoTime()));
         try {
-            Duration pause = stalls.untilNextLook(System.nanoTime());
-            while (!closed.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = look() ? stalls.untilNextLook(System.nanoTime()) : AFTER_FAILURE;
+            while (!closed.await(pause.getAndSet(AFTER_FAILURE).toNanos(), TimeUnit.NANOSECONDS)) {
+                task.run(() -> pause.set(look() ? stalls.untilNextLook(System.nanoTime()) : AFTER_FAILURE));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -79,8 +83,6 @@ public final class SenderWatch implements AutoCloseable {
             } else {
                 log.debug("Looking for stalled senders on {} failed: {}", pool.shard(), e.getMessage());
             }
-        } catch (RuntimeException | Error fault) {
-            log.error("Looking for stalled senders on {} failed, and will be repeated.", pool.shard(), fault);
         }
         return false;
     }

@@ -2,6 +2,7 @@ package io.throughline.mapstore.writer;
 
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.CommittedBatches;
@@ -60,9 +61,11 @@ public final class WriterKeeper {
     }
 
     private void run() {
+        // A writer that is silent for long counts as dead.
+        PeriodicTask task = new PeriodicTask("refreshes this writer on " + pool.shard());
         try {
             do {
-                refresh();
+                task.run(this::refresh);
             } while (!ended.await(pause().toMillis(), TimeUnit.MILLISECONDS));
             if (leftInOrder.getAsBoolean()) {
                 leave();
@@ -83,8 +86,6 @@ public final class WriterKeeper {
             }
         } catch (SQLException e) {
             log.debug("refreshing this writer on {}: {}", pool.shard(), e.getMessage());
-        } catch (RuntimeException | Error fault) { // one that is silent for long counts as dead
-            log.error("this writer is refreshed on {} again later", pool.shard(), fault);
         }
     }
 

@@ -32,7 +32,8 @@ class BatchListTest {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             Shop shard = new Shop(database);
             String key = grid.keyOn(grid.member(0), Shop.SHARD);
-            // After two of its own purges, the member is past its hourly one, which would delete the other writer's entries.
+            // After two of its own purges, the member is past its hourly one, which would delete the other writer's
+            // entries.
             for (int purges = 0; purges < 2; purges++) {
                 grid.kv().set(key, "before");
                 await().until(() -> shard.query("SELECT number FROM throughline.committed_batch"), List::isEmpty);
@@ -43,7 +44,8 @@ class BatchListTest {
                 shard.execute(GROW);
                 shard.execute("VACUUM throughline.committed_batch");
 
-                assertThat(shard.query("SELECT throughline.shrink_committed_batch()")).containsExactly("f");
+                assertThat(shard.query("SELECT throughline.shrink_committed_batch()"))
+                        .containsExactly("f");
                 grid.kv().set(key, "beside the dump");
                 assertThat(shard.query(IS_LARGE)).containsExactly("t");
             }

@@ -4,6 +4,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.Backoff;
@@ -71,8 +72,13 @@ final class RightsWatch implements AutoCloseable {
         threads.setCorePoolSize(all.size());
         for (DirectShard shard : all) {
             var unused = readings.computeIfAbsent(
-                    shard, added -> threads.scheduleWithFixedDelay(() -> ask(added), 1, 1, TimeUnit.SECONDS));
+                    shard, added -> threads.scheduleWithFixedDelay(reading(added), 1, 1, TimeUnit.SECONDS));
         }
+    }
+
+    private Runnable reading(DirectShard shard) {
+        return new PeriodicTask("reads this user's rights on " + shard.name(), threads::isShutdown)
+                .around(() -> ask(shard));
     }
 
     private List<String> askAll() {

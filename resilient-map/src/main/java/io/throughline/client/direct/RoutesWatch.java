@@ -1,6 +1,7 @@
 package io.throughline.client.direct;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.routing.Placement;
 import java.sql.SQLException;
 import java.util.concurrent.Semaphore;
@@ -40,9 +41,10 @@ final class RoutesWatch implements AutoCloseable {
     }
 
     private void run() {
+        PeriodicTask task = new PeriodicTask("reads the routes of " + shard.name(), () -> closed);
         try {
             while (!closed) {
-                look();
+                task.run(this::look);
                 if (wakeUps.tryAcquire(EVERY_SECONDS, TimeUnit.SECONDS)) {
                     wakeUps.drainPermits();
                 }
@@ -63,7 +65,7 @@ final class RoutesWatch implements AutoCloseable {
             if (found != null) {
                 shards.hear(shard.name(), found, shard.clock());
             }
-        } catch (SQLException | RuntimeException failure) {
+        } catch (SQLException failure) {
             last = null;
             log.debug("The routes of {} could not be read.", shard.name(), failure);
         }

@@ -1,9 +1,9 @@
 package io.throughline.client.direct;
 
-import io.throughline.mapstore.shard.RestoreMarks;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.shard.ConnectionSource;
+import io.throughline.mapstore.shard.RestoreMarks;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -107,7 +107,8 @@ final class VerifiedPrimary implements ConnectionSource {
     void refuseIfUnserved(Connection connection) throws SQLException {
         if (RestoreMarks.isUnserved(connection)) {
             throw new SQLException(
-                    shard + " was restored, and no member has served it since, so its partitions may have moved to another shard."
+                    shard
+                            + " was restored, and no member has served it since, so its partitions may have moved to another shard."
                             + " Start the members, which check that (docs/operations/backup.md)",
                     WRONG_SHARD);
         }

@@ -9,6 +9,7 @@ import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.partition.impl.PartitionServiceState;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.servicemanager.impl.ServiceManagerImpl;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -111,10 +112,16 @@ public final class MemberInternals {
         return engine().getOperationService().getInvocationRegistry().size();
     }
 
-    /** Runs a task on one of Hazelcast's threads at every interval, until the member shuts down. */
-    public void repeat(Runnable task, Duration interval) {
+    /**
+     * Runs a task on one of Hazelcast's threads at every interval, until the member shuts down.
+     *
+     * @param name as for a {@link PeriodicTask}
+     */
+    public void repeat(String name, Runnable task, Duration interval) {
         long millis = interval.toMillis();
-        var unused = engine().getExecutionService().scheduleWithRepetition(task, millis, millis, TimeUnit.MILLISECONDS);
+        Runnable round = new PeriodicTask(name, () -> !engine().isRunning()).around(task);
+        var unused =
+                engine().getExecutionService().scheduleWithRepetition(round, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     public void register(String name, Object service) {

@@ -4,6 +4,7 @@ import com.hazelcast.config.cp.CPSubsystemConfig;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -80,24 +81,29 @@ final class Session {
                     "This client can lose its locks while it waits for a frozen member. Set hazelcast.client.heartbeat.timeout to at most {} ms.",
                     length.toMillis() / 2);
         }
+        PeriodicTask task = new PeriodicTask("renews the locks' session " + id);
         try {
             while (!ended.await(intervalMillis, TimeUnit.MILLISECONDS) && caller.isOpen()) {
-                try {
-                    if (renew(caller.map())) {
-                        for (int due = errands.size(); due > 0; due--) {
-                            Daemons.start("throughline-locks", errands.remove());
-                        }
-                    }
-                } catch (RuntimeException failure) {
-                    log.warn(
-                            "The session {} of this program's locks was not renewed, and ends if that lasts for {} s: {}",
-                            id,
-                            length.toSeconds(),
-                            failure.toString());
-                }
+                task.run(this::renewAndRunErrands);
             }
         } catch (InterruptedException e) {
             ended.countDown();
+        }
+    }
+
+    private void renewAndRunErrands() {
+        try {
+            if (renew(caller.map())) {
+                for (int due = errands.size(); due > 0; due--) {
+                    Daemons.start("throughline-locks", errands.remove());
+                }
+            }
+        } catch (RuntimeException failure) {
+            log.warn(
+                    "The session {} of this program's locks was not renewed, and ends if that lasts for {} s: {}",
+                    id,
+                    length.toSeconds(),
+                    failure.toString());
         }
     }
 

@@ -5,6 +5,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.feature.excuses.BackupRelay.Caller;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
@@ -18,8 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers writes without a backup that has fallen behind (docs/internals/write-path.md).
@@ -44,8 +43,6 @@ public final class ExcusedBackups implements Feature {
      * has compared its copies with the owner's ({@code hazelcast.partition.backup.sync.interval}, 30 s).
      */
     private static final Duration AFTER_EXCUSE = Duration.ofMinutes(1);
-
-    private static final Logger log = LoggerFactory.getLogger(ExcusedBackups.class);
 
     private final MemberCore core;
     private final NodeEngineImpl engine;
@@ -114,20 +111,17 @@ public final class ExcusedBackups implements Feature {
     }
 
     private void watch(BackupRelay relay) {
+        PeriodicTask task = new PeriodicTask("looks for backups that have fallen behind", threads::isShutdown);
         while (!threads.isShutdown()) {
             LockSupport.parkNanos(this, TICK.toNanos());
-            try {
+            task.run(() -> {
                 relay.backups().forEach(backup -> release(relay, backup.tick()));
                 relay.backups()
                         .removeIf(backup -> backup.isIdle()
                                 && engine.getClusterService()
                                                 .getMember(backup.member().getUuid())
                                         == null);
-            } catch (RuntimeException | Error fault) {
-                if (!threads.isShutdown()) {
-                    log.error("Looking for backups that have fallen behind has failed, and is tried again.", fault);
-                }
-            }
+            });
         }
     }
 

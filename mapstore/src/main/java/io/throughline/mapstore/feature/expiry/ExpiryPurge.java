@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -26,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,18 +87,26 @@ final class ExpiryPurge implements MemberShard.Task {
 
     private void run() {
         List<Pass> passes = tables.stream().map(Pass::new).toList();
+        PeriodicTask task =
+                new PeriodicTask("purges the expired rows of " + pool.shard(), () -> closed.getCount() == 0);
+        AtomicBoolean more = new AtomicBoolean();
         try {
-            boolean more = false;
-            while (!closed.await(more ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                more = false;
-                Set<String> due = new DueTables(pool, tables).find();
-                for (Pass pass : passes) {
-                    more |= pass.advance(due.contains(pass.table.name()));
-                }
+            while (!closed.await(more.getAndSet(false) ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                task.run(() -> more.set(advance(passes)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns whether more rows may be due. */
+    private boolean advance(List<Pass> passes) throws InterruptedException {
+        Set<String> due = new DueTables(pool, tables).find();
+        boolean more = false;
+        for (Pass pass : passes) {
+            more |= pass.advance(due.contains(pass.table.name()));
+        }
+        return more;
     }
 
     /** Goes through the expired rows of one table. A row that stays, for example because it is locked, is skipped until the next pass. */

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.feature.expiry;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -90,15 +91,18 @@ final class Renewals implements MemberShard.Task {
     }
 
     private void run() {
+        PeriodicTask task = new PeriodicTask("records reads of entries on " + pool.shard(), () -> closed);
         try {
             boolean last = false;
             while (!last) {
                 awaitWork();
                 last = closed;
                 Thread.sleep(last ? 0 : failing ? RETRY_MILLIS : GATHER_MILLIS);
-                sending.values().removeIf(this::handOver);
-                take();
-                sending.values().removeIf(batch -> handOver(batch) || send(batch));
+                task.run(() -> {
+                    sending.values().removeIf(this::handOver);
+                    take();
+                    sending.values().removeIf(batch -> handOver(batch) || send(batch));
+                });
                 failing = !sending.isEmpty();
             }
         } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.feed;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.FeedStatus;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.ChangeNotes;
@@ -117,24 +118,29 @@ final class ChangeFeed implements MemberShard.Task {
     }
 
     private void run() {
+        PeriodicTask task = new PeriodicTask("follows the change feed of " + pool.shard());
         while (pause(AFTER_FAILURE)) {
-            if (!member.serves()) {
-                continue;
-            }
-            try (ChangeReader reader = new ChangeReader(primary.getConnection())) {
-                // A load over an older connection could still reach a former primary, and its row would be kept.
-                pool.renewAll();
-                follow(reader);
-            } catch (SQLException failure) {
-                report(
-                        "42P01".equals(failure.getSQLState())
-                                ? "the feed's table is missing. Run grid-member migrate"
-                                : "the feed cannot be read: " + failure.getMessage());
-            } catch (RuntimeException | Error fault) {
-                report("the feed has failed, and starts again: " + fault);
-            }
-            tables.values().forEach(TableLeases::endAll);
+            task.run(this::connectAndFollow);
         }
+    }
+
+    private void connectAndFollow() {
+        if (!member.serves()) {
+            return;
+        }
+        try (ChangeReader reader = new ChangeReader(primary.getConnection())) {
+            // A load over an older connection could still reach a former primary, and its row would be kept.
+            pool.renewAll();
+            follow(reader);
+        } catch (SQLException failure) {
+            report(
+                    "42P01".equals(failure.getSQLState())
+                            ? "the feed's table is missing. Run grid-member migrate"
+                            : "the feed cannot be read: " + failure.getMessage());
+        } catch (RuntimeException | Error fault) {
+            report("the feed has failed, and starts again: " + fault);
+        }
+        tables.values().forEach(TableLeases::endAll);
     }
 
     private void follow(ChangeReader reader) throws SQLException {

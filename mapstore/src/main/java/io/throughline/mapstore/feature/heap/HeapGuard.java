@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.feature.heap.EarlyEviction.Held;
@@ -28,8 +29,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps calls from filling a member's heap. Bytes are counted wherever they can pile up, against the shares of {@link HeapLimits}:
@@ -48,7 +47,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeapGuard implements Feature, MapFeature {
 
-    private static final Logger log = LoggerFactory.getLogger(HeapGuard.class);
     private static final long CHECK_EVERY_NANOS = 50_000_000;
     private static final int CHECKS_BETWEEN_SWEEPS = 20;
 
@@ -159,13 +157,10 @@ public final class HeapGuard implements Feature, MapFeature {
 
     /** Clients that wait are woken from here, so no failure may end this thread. */
     private void watch() {
+        PeriodicTask task = new PeriodicTask("checks the heap", () -> closed);
         while (!closed) {
             LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
-            try {
-                check();
-            } catch (RuntimeException | Error fault) {
-                log.error("the heap could not be checked", fault);
-            }
+            task.run(this::check);
         }
     }
 

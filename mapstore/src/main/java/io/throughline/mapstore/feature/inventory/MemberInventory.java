@@ -42,7 +42,7 @@ public final class MemberInventory implements Feature, InventorySource {
                                 .allMatch(any -> any.localMember() || any.isLiteMember()));
             }
         });
-        core.member().repeat(this::look, LOOK_EVERY);
+        core.member().repeat("lists this member's structures", this::look, LOOK_EVERY);
     }
 
     /** Hazelcast has no event for a structure's first entry. */

@@ -42,6 +42,6 @@ public final class NearCacheSupport implements Feature {
                 .description("Near Caches of connected clients that have not declared the supported settings")
                 .strongReference(true)
                 .register(core.meters());
-        core.member().repeat(watch::checkProgress, Duration.ofSeconds(1));
+        core.member().repeat("watches Near Caches", watch::checkProgress, Duration.ofSeconds(1));
     }
 }

@@ -11,6 +11,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.ConnectionNeeds;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.Right;
@@ -39,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -179,22 +181,23 @@ public final class Security implements Feature, MemberSecurity {
     }
 
     private void followSettings() {
-        SecurityConfig applied = settings();
+        PeriodicTask task = new PeriodicTask("reviews the clients' connections", watches::isShutdown);
+        AtomicReference<SecurityConfig> applied = new AtomicReference<>(settings());
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 Thread.sleep(REVIEW_MILLIS);
-                transport.settings().readAgain();
-                if (!settings().equals(applied)) {
-                    recorders.values().forEach(ModeRecorder::record);
-                    users.update();
-                    applied = settings();
-                }
-                sessions.review();
             } catch (InterruptedException closed) {
                 return;
-            } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.warn("The review of the clients' connections has failed, and will be repeated.", e);
             }
+            task.run(() -> {
+                transport.settings().readAgain();
+                if (!settings().equals(applied.get())) {
+                    recorders.values().forEach(ModeRecorder::record);
+                    users.update();
+                    applied.set(settings());
+                }
+                sessions.review();
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.feature.security;
 
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.grants.Grants;
@@ -66,12 +67,13 @@ final class ShardGrants implements MemberShard.Task {
     }
 
     private void follow() {
+        PeriodicTask task = new PeriodicTask("reads the grants of " + name(), () -> closed);
         try {
             while (!closed) {
                 asked.drainPermits();
                 CompletableFuture<Boolean> waiting = next.getAndSet(new CompletableFuture<>());
                 long began = System.nanoTime();
-                read();
+                task.run(this::read);
                 long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
                 waiting.complete(true);
                 long pause = Math.min(EVERY_MILLIS, Math.max(LEAST_PAUSE_MILLIS, 10 * took));

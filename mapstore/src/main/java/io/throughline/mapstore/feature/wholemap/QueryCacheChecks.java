@@ -5,6 +5,7 @@ import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.map.impl.query.QueryResult;
 import com.hazelcast.map.impl.querycache.publisher.PartitionAccumulatorRegistry;
 import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class QueryCacheChecks implements AutoCloseable {
     private final Set<PartitionAccumulatorRegistry> filling = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService thread =
             new ScheduledThreadPoolExecutor(1, Scanners.THREADS, new ThreadPoolExecutor.DiscardPolicy());
+    private final PeriodicTask checks = new PeriodicTask("checks query caches", thread::isShutdown);
 
     QueryCacheChecks(StoredCalls calls, QueryCacheRepairs repairs, MapServiceContext context, HeapLimits limits) {
         this.calls = calls;
@@ -88,7 +90,7 @@ final class QueryCacheChecks implements AutoCloseable {
     }
 
     private void checkAfter(long nanos) {
-        var unused = thread.schedule(this::checkAll, nanos, TimeUnit.NANOSECONDS);
+        var unused = thread.schedule(checks.around(this::checkAll), nanos, TimeUnit.NANOSECONDS);
     }
 
     private void checkAll() {

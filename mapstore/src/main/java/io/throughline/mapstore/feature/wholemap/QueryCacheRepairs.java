@@ -9,6 +9,7 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.entries.EntryRecordStore;
@@ -75,6 +76,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final ScheduledExecutorService thread =
             new ScheduledThreadPoolExecutor(1, Scanners.THREADS, new ThreadPoolExecutor.DiscardPolicy());
+    private final PeriodicTask repairs = new PeriodicTask("repairs query caches", thread::isShutdown);
     private volatile Deadline nextWarning = Deadline.now();
 
     QueryCacheRepairs(MemberCore core, StoredCalls calls, MapServiceContext context) {
@@ -145,7 +147,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     }
 
     private void later(Runnable work) {
-        var unused = thread.schedule(work, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = thread.schedule(repairs.around(work), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void repairAll() {

@@ -7,6 +7,7 @@ import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import com.hazelcast.spi.impl.operationservice.UrgentSystemOperation;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.PeriodicTask;
 import java.io.FileOutputStream;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -58,11 +59,14 @@ final class HungThreads {
         // Only an answered probe shows which thread to look at, so the first ones must precede any call that could
         // hang.
         all.forEach(Watched::look);
+        PeriodicTask task = new PeriodicTask("looks for hung threads", closed);
         Daemons.start("throughline-hung-threads", () -> {
             while (!closed.getAsBoolean() && node.getState() != NodeState.SHUT_DOWN) {
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-                all.forEach(Watched::look);
-                report(all.stream().filter(Watched::hangs).findFirst().orElse(null));
+                task.run(() -> {
+                    all.forEach(Watched::look);
+                    report(all.stream().filter(Watched::hangs).findFirst().orElse(null));
+                });
             }
         });
     }

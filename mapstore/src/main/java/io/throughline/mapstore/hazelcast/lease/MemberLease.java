@@ -11,6 +11,7 @@ import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.lease.Ledger.Listed;
@@ -107,13 +108,14 @@ public final class MemberLease {
                 .setAttribute(
                         ATTRIBUTE, Long.toString(MaxSilence.of(node.getConfig()).toMillis()));
         heldUntil = 0;
+        PeriodicTask task = new PeriodicTask("renews this member's lease", closed);
         Daemons.start("throughline-lease", () -> {
             while (!closed.getAsBoolean() && node.getState() != NodeState.SHUT_DOWN) {
                 try {
                     // A release counts on ticks that are never shorter than this, so missed ones are not made up for.
                     Thread.sleep(TICK.toMillis());
-                    tick(majority, length);
-                } catch (InterruptedException | RuntimeException | Error fault) {
+                    task.run(() -> tick(majority, length));
+                } catch (InterruptedException fault) {
                     log.warn("This member could not renew its lease, and tries again.", fault);
                 }
             }

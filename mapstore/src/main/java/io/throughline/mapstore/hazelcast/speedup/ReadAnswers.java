@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import java.util.Arrays;
 import java.util.Set;
@@ -29,6 +30,7 @@ final class ReadAnswers {
     private final AtomicLong held = new AtomicLong();
     private final Set<Answer> open = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean checkIsDue = new AtomicBoolean();
+    private final PeriodicTask checks = new PeriodicTask("sends overdue answers to reads");
 
     /** @param heapLimit in bytes, for the values of all unsent answers and the operations that work for them */
     ReadAnswers(ExecutionService timers, long heapLimit) {
@@ -58,7 +60,7 @@ final class ReadAnswers {
 
     private void checkSoon() {
         if (checkIsDue.compareAndSet(false, true)) {
-            var unused = timers.schedule(this::sendOverdue, CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = timers.schedule(checks.around(this::sendOverdue), CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

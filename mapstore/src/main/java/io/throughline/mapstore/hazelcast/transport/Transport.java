@@ -7,6 +7,7 @@ import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.server.ServerConnection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.config.reader.LiveSecurity;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
@@ -73,7 +74,10 @@ public final class Transport {
     @SuppressWarnings("FutureReturnValueIgnored") // They end with the member.
     public void start(Node node) {
         WaitingPackets.putInto(node);
-        for (Runnable task : List.<Runnable>of(files::reload, newcomers::countSecond, this::reviewPlainMembers)) {
+        for (Runnable task : List.of(
+                new PeriodicTask("reloads the certificates").around(files::reload),
+                new PeriodicTask("times out new connections").around(newcomers::countSecond),
+                new PeriodicTask("reviews the members without TLS").around(this::reviewPlainMembers))) {
             node.getNodeEngine().getExecutionService().scheduleWithRepetition(task, 1, 1, TimeUnit.SECONDS);
         }
     }

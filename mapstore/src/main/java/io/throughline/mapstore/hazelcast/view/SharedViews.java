@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.nio.ConnectionType;
+import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.ViewRecipients;
 import java.util.Map;
@@ -85,7 +86,11 @@ public final class SharedViews {
                                 : next.create(message, connection));
         Future<?> unused = node.getNodeEngine()
                 .getExecutionService()
-                .scheduleWithRepetition(shared::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithRepetition(
+                        new PeriodicTask("sends clients their view of the cluster").around(shared::tick),
+                        TICK_MILLIS,
+                        TICK_MILLIS,
+                        TimeUnit.MILLISECONDS);
     }
 
     /** A client does not tell its routing, and with one connection it just asks again. */

@@ -15,6 +15,8 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Hang;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import java.lang.reflect.Field;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -93,10 +95,15 @@ class GatheredWritesInTroubleTest {
         }
     }
 
+    /** Another check of the thread that watches the writes fails in each of its rounds. */
     @Test
     void a_write_ends_with_its_timeout_although_no_thread_waits_for_it(GridDatabase database) throws Exception {
         try (EmbeddedGrid grid = EmbeddedGrid.start(
                 database, 1, yaml -> yaml + "write: {timeout: 3s}\nconnections: {socket-timeout: 2s}\n")) {
+            Field watched = WriteCoalescer.class.getDeclaredField("all");
+            watched.setAccessible(true);
+            ((List<?>) watched.get(Partitions.engine(grid.member(0)).getService(WriteCoalescer.SERVICE_NAME)))
+                    .add(null);
             HazelcastInstance client = grid.newClient();
             IMap<String, String> kv = client.getMap("kv");
             String key = Partitions.newKey(client);
