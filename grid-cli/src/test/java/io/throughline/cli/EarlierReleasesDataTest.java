@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import com.hazelcast.query.Predicates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.client.HazelcastClient;
@@ -336,7 +337,7 @@ class EarlierReleasesDataTest {
             assertThat(exported(map)).as("export of " + map).isEqualTo(stored(map));
             for (String file : List.of(map + ".ndjson", map + ".csv")) {
                 if (Files.exists(data.resolve(file))) { // A map of the format any has no CSV.
-                    member.getMap(map).clear();
+                    member.getMap(map).removeAll(Predicates.alwaysTrue());
                     assertThat(member.getMap(map).size()).isZero();
                     grid("import", map, copied(file).toString());
                     assertThat(toTheDay(exported(map))).as("import of " + file).isEqualTo(toTheDay(stored(map)));
@@ -371,7 +372,7 @@ class EarlierReleasesDataTest {
         assertThat(exported("deliveries")).isEqualTo(stored("deliveries"));
 
         for (String file : List.of("deliveries.ndjson", "deliveries.csv")) {
-            member.getMap("deliveries").clear();
+            member.getMap("deliveries").removeAll(Predicates.alwaysTrue());
             assertThat(member.getMap("deliveries").size()).isZero();
             grid("import", "deliveries", copied(file).toString());
             assertThat(exported("deliveries")).as("import of " + file).isEqualTo(stored("deliveries"));

@@ -99,8 +99,7 @@ class SharedDatabaseTest {
                 .contains(
                         "GRANT throughline_shop_owner TO admin",
                         "GRANT throughline_shop_owner TO app",
-                        "pg_read_all_data")
-                .contains("clear() deletes every row", "whole-map-calls: refuse");
+                        "pg_read_all_data");
         GridDirectory grid = prepare(older, "shop", false);
         edit(grid, "shard: shard-1}", "shard: shard-1, outside-writes: seen-at-once}\n  carts: {value-format: text}");
         psql(older, "app", "shop", "GRANT TRIGGER ON customers TO throughline_shop_owner");

@@ -71,8 +71,8 @@ public enum ErrorCode {
     /** The key or value is a Compact object whose schema is on no shard. Restore the schema. */
     SCHEMA_MISSING,
     /**
-     * The call concerns a whole map that has {@code whole-map-calls: refuse}, or it could change rows and the map lacks that key. Or Jet or
-     * Hazelcast's SQL would scan only the map's memory.
+     * The call concerns a whole map that has {@code whole-map-calls: refuse}, or it could change rows and the map lacks that key. Or it is a
+     * {@code clear} on your own table. Or Jet or Hazelcast's SQL would scan only the map's memory.
      */
     WHOLE_MAP_REFUSED,
     /** The answer to a call on a whole map is too large for a member's heap. Use a narrower predicate, paging or an iterator. */

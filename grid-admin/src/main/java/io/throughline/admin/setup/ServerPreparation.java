@@ -180,9 +180,6 @@ public final class ServerPreparation {
                 if (host.equals(servers.primary())) {
                     own.addAll(missingSchemas(servers));
                     own.addAll(new UserTableGrants(config, servers).plan());
-                    if (!own.isEmpty()) {
-                        own.addAll(clearWarning(shard));
-                    }
                 }
                 own.forEach(sentence -> sentences.add(several ? servers.where(host) + ": " + sentence : sentence));
             });
@@ -208,20 +205,6 @@ public final class ServerPreparation {
                 ? List.of()
                 : List.of(verb + " the schemas " + String.join(", ", schemas) + " with their tables in the database "
                         + database + "." + (exists && schemas.contains(GridTables.SCHEMA) ? dumps : ""));
-    }
-
-    private List<String> clearWarning(ShardConfig shard) {
-        String maps = UserTables.of(shard.name(), config.maps()).stream()
-                .filter(map -> map.wholeMapCalls() == WholeMapCalls.STORED)
-                .filter(map -> map.userTable() != null && !map.userTable().readOnly())
-                .map(GridMapConfig::name)
-                .collect(joining(", "));
-        return maps.isEmpty()
-                ? List.of()
-                : List.of(
-                        "Let the grid's clients write to " + maps
-                                + ". A client's clear() deletes every row of the table."
-                                + " To prevent that, give the map whole-map-calls: refuse or read-only: true in throughline.yaml.");
     }
 
     /** Says what the shard's logical subscribers need before the migration, and changes nothing. */

@@ -5,6 +5,7 @@ import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.query.Predicates;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -139,7 +140,7 @@ class OutOfServiceTest {
             refusesEveryCall(caller, "absent", 1, "has no table shop.absent");
             refusesEveryCall(caller, "keyless", 1, "has no primary key");
             refusesEveryCall(caller, "watched", 1, "GRANT TRIGGER ON shop.watched");
-            assertThatThrownBy(caller.getMap("keyless")::clear).hasMessageContaining(CODE);
+            assertThatThrownBy(() -> caller.getMap("keyless").removeAll(Predicates.alwaysTrue())).hasMessageContaining(CODE);
             assertThatThrownBy(() -> caller.getMap("keyless").loadAll(true)).hasMessageContaining(CODE);
         }
         client.getMap("good").set(1L, VALUE);

@@ -87,7 +87,8 @@ final class ClientCalls implements ClientMessages.Link {
         boolean onWholeMap = task instanceof AbstractMapQueryMessageTask
                 || BESIDE_QUERIES.contains(task.getClass())
                 || (task instanceof MapEvictAllMessageTask && calls.isPlain(mapOf(message)));
-        return onWholeMap && !wantsMemory(connection) && !calls.isForMemory(mapOf(message))
+        boolean refused = task instanceof MapClearMessageTask && calls.hasUserTable(mapOf(message));
+        return refused || (onWholeMap && !wantsMemory(connection) && !calls.isForMemory(mapOf(message)))
                 ? new StoredCallTask(message, node, connection, (AbstractMessageTask<?>) task, this)
                 : ListenerPredicates.checking(task, message, node, connection, calls);
     }
@@ -114,7 +115,11 @@ final class ClientCalls implements ClientMessages.Link {
 
     @Nullable
     Object answer(Request request) {
-        return calls.call(request.task().getDistributedObjectName(), rows -> answer(request, rows));
+        String map = request.task().getDistributedObjectName();
+        if (request.task() instanceof MapClearMessageTask) {
+            calls.checkClear(map);
+        }
+        return calls.call(map, rows -> answer(request, rows));
     }
 
     private @Nullable Object answer(Request request, StoredRows rows) {

@@ -132,6 +132,7 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
 
     @Override
     public void clearInternal() {
+        calls.checkClear(name);
         if (calls.isForMemory(name)) {
             super.clearInternal();
             return;

@@ -114,7 +114,7 @@ public final class StoredCalls implements Feature {
         patches.beforeMemoryScans(memoryScans::check);
         boolean memoryIsNotEnough =
                 config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY);
-        if (memoryIsNotEnough) {
+        if (memoryIsNotEnough || config.tables().stream().anyMatch(GridMapConfig::hasUserTable)) {
             patches.require(Patch.WHOLE_MAP_CALLS);
         }
         patches.install(Patch.WHOLE_MAP_CALLS, hooks -> {
@@ -181,6 +181,26 @@ public final class StoredCalls implements Feature {
 
     boolean isPlain(String name) {
         return config.map(name).filter(GridMapConfig::isPlain).isPresent();
+    }
+
+    boolean hasUserTable(String name) {
+        return config.map(name).filter(GridMapConfig::hasUserTable).isPresent();
+    }
+
+    /**
+     * Refuses {@code clear} on a user's table, whose other programs need the rows. With {@code whole-map-calls: memory}, Hazelcast would
+     * still delete those that happen to be in memory.
+     */
+    void checkClear(String name) {
+        if (hasUserTable(name)) {
+            Table table = tableOf(config.map(name).orElseThrow());
+            throw answer.apply(new RefusedException(
+                    ErrorCode.WHOLE_MAP_REFUSED,
+                    "map '" + name + "' takes no clear, because that would delete the rows of your own table " + table.name()
+                            + ". Nothing was changed. To empty the cache, call evictAll. To delete rows, use SQL, or removeAll with"
+                            + " a predicate.",
+                    null));
+        }
     }
 
     /** Returns whether {@code size}, queries and iterators see the rows of a map. */
@@ -266,7 +286,7 @@ public final class StoredCalls implements Feature {
      * @param predicate serialized or not
      */
     void checkListener(String name, Object predicate) {
-        if (config.map(name).filter(GridMapConfig::hasUserTable).isPresent()) {
+        if (hasUserTable(name)) {
             TypedPredicates.of(context.getMapContainer(name)).typed(engine.<Predicate<?, ?>>toObject(predicate));
         }
     }

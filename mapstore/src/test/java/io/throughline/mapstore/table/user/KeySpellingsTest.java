@@ -4,6 +4,7 @@ import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.query.Predicates;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.CompositeKey;
@@ -94,7 +95,7 @@ class KeySpellingsTest {
         assertThat(map.keySet()).containsExactlyInAnyOrder(first, second);
         assertThat(map.iterator(1)).toIterable().extracting(Map.Entry::getKey).containsExactlyInAnyOrder(first, second);
         assertThat(exported(name, new Table.Range(first, second))).containsExactly(second);
-        map.clear();
+        map.removeAll(Predicates.alwaysTrue());
         assertThat(shop.query("SELECT 1 FROM shop." + name + " WHERE amount > 0"))
                 .isEmpty();
     }

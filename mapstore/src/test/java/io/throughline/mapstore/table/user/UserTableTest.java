@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.EntryProcessor;
@@ -131,6 +132,8 @@ class UserTableTest {
             CREATE TABLE json_people (LIKE people INCLUDING ALL);
             CREATE TABLE pages (path text PRIMARY KEY, amount integer);
             CREATE TABLE site_pages (site integer DEFAULT 1, path text, amount integer, PRIMARY KEY (site, path));
+            CREATE TABLE kept (id integer PRIMARY KEY);
+            CREATE TABLE cached_kept (id integer PRIMARY KEY);
             CREATE TABLE wide (id integer PRIMARY KEY, small text, large text)""";
 
     private static final String MAPS = Shop.map("customers")
@@ -162,6 +165,8 @@ class UserTableTest {
             + Shop.map("json_people")
             + Shop.map("pages")
             + Shop.map("site_pages")
+            + Shop.map("kept")
+            + Shop.map("cached_kept", "whole-map-calls: memory")
             + Shop.map("wide", "max-value-bytes: 100")
             + "whole-map-calls: stored\n";
 
@@ -511,7 +516,7 @@ class UserTableTest {
 
         parts.loadAll(true);
         CachedCopies.awaitSeen(parts, parts.keySet());
-        parts.clear();
+        parts.removeAll(Predicates.alwaysTrue());
         assertThat(shop.query("SELECT id FROM shop.parts")).isEmpty();
     }
 
@@ -586,6 +591,25 @@ class UserTableTest {
                 .collect(Collectors.toSet());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"kept", "cached_kept"})
+    void no_call_that_empties_a_map_deletes_a_row(String name) {
+        shop.execute("INSERT INTO shop." + name + " VALUES (1), (2)");
+        HazelcastInstance tool = grid.newClient(config -> config.addLabel(RawEntries.MEMORY_LABEL));
+        for (HazelcastInstance caller : List.of(client, tool, grid.member(0))) {
+            IMap<Integer, HazelcastJsonValue> map = caller.getMap(name);
+            assertHolds(map, 1, "{'id':1}");
+
+            assertThatThrownBy(map::clear)
+                    .hasMessageContainingAll("[REFUSED WHOLE_MAP_REFUSED]", name, "evictAll", "removeAll");
+            map.evictAll();
+            map.destroy();
+
+            assertThat(shop.query("SELECT id FROM shop." + name)).containsExactlyInAnyOrder("1", "2");
+        }
+        tool.shutdown();
+    }
+
     @Test
     void a_view_and_a_read_only_map_are_only_read() {
         IMap<Integer, HazelcastJsonValue> seen = client.getMap("seen");
@@ -593,7 +617,7 @@ class UserTableTest {
         assertHolds(seen, 1, "{'id':1,'name':'one'}");
         assertThatThrownBy(() -> seen.set(1, json("{}"))).hasMessageContainingAll("[REFUSED ", "is a view");
         assertThatThrownBy(() -> seen.delete(1)).hasMessageContainingAll("[REFUSED ", "is a view");
-        assertThatThrownBy(client.getMap("frozen")::clear)
+        assertThatThrownBy(() -> client.getMap("frozen").removeAll(Predicates.alwaysTrue()))
                 .hasMessageContainingAll("[REFUSED ", "read-only")
                 .hasMessageNotContaining("UNKNOWN");
         assertThatThrownBy(() -> seen.get(2)).hasMessageContaining("several rows with the key 2");
@@ -783,7 +807,7 @@ class UserTableTest {
                 .hasSize(50);
         assertThat(shop.query("SELECT store || ':' || sum(amount) FROM shop.listed GROUP BY store ORDER BY store"))
                 .containsExactly("-2:100", "-1:50");
-        listed.clear();
+        listed.removeAll(Predicates.alwaysTrue());
         assertThat(shop.query("SELECT store FROM shop.listed")).isEmpty();
     }
 
@@ -808,7 +832,7 @@ class UserTableTest {
 
         assertThatThrownBy(() -> pages.removeAll(Predicates.equal("amount", 0))).hasMessageContainingAll(naming);
         assertThat(pages.size()).isEqualTo(101);
-        assertThatThrownBy(pages::clear).hasMessageContainingAll(naming).hasMessageNotContaining("Repeat");
+        assertThatThrownBy(() -> pages.removeAll(Predicates.alwaysTrue())).hasMessageContainingAll(naming).hasMessageNotContaining("Repeat");
         assertThat(pages.size()).isEqualTo(1);
     }
 
