@@ -2,6 +2,7 @@
 -- release switch row_security off.
 SET LOCAL lock_timeout = '2s';
 
+-- The writer of a map that omits columns has no grant on the whole table. It is known by xmin, which every direct write reads.
 CREATE OR REPLACE FUNCTION throughline.may_guard(table_name text) RETURNS boolean LANGUAGE plpgsql STABLE
 SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -10,8 +11,8 @@ BEGIN
     RETURN EXISTS (
         SELECT FROM pg_class AS class JOIN pg_namespace AS schema ON schema.oid = relnamespace
         WHERE nspname = parts[1] AND relname = parts[2] AND relkind IN ('r', 'p') AND relpersistence <> 't'
-          AND has_schema_privilege(schema.oid, 'USAGE') AND has_table_privilege(class.oid, 'SELECT')
-          AND has_table_privilege(class.oid, 'INSERT, UPDATE, DELETE'));
+          AND has_schema_privilege(schema.oid, 'USAGE') AND has_column_privilege(class.oid, 'xmin', 'SELECT')
+          AND (has_table_privilege(class.oid, 'DELETE') OR has_any_column_privilege(class.oid, 'INSERT, UPDATE')));
 END
 $$;
 

@@ -57,10 +57,10 @@ class SecureGrid:
 
     def _declare_table(self) -> dict[str, Any]:
         """To save a restart, the running member takes `people` for a map in memory. Only its direct path can be tested."""
-        self.sql("CREATE TABLE people (id bigint PRIMARY KEY, name text, number serial); GRANT ALL ON people TO throughline")
+        self.sql("CREATE TABLE people (id bigint PRIMARY KEY, name text, number serial, hash text); GRANT ALL ON people TO throughline")
         self.sql("GRANT USAGE ON SCHEMA public TO throughline; GRANT USAGE ON people_number_seq TO throughline")
         settings = yaml.safe_load(self.grid.settings_file.read_text())
-        settings["maps"]["people"] = {"table": "people", "value-format": "json"}
+        settings["maps"]["people"] = {"table": "people", "value-format": "json", "columns": {"hash": {"omit": True}}}
         settings["security"] = {**settings["security"], "structures": {"people": {"write": ["shop"]}}}
         self.grid.settings_file.write_text(yaml.safe_dump(settings))
         return settings

@@ -87,6 +87,11 @@ def test_a_user_writes_a_table_until_its_statement_is_denied(secure: SecureGrid,
     people, ada = shop.map("people"), HazelcastJsonValue({"name": "Ada"})
     assert people.put_if_absent(1, ada).applied
     assert people.get(1).value.loads()["name"] == "Ada"
+    assert people.replace(1, people.get(1).value, HazelcastJsonValue({"name": "Bo"})).applied
+    people.put(1, ada)
+    assert people.get(1).value.loads()["name"] == "Ada"
+    with secure.grid.superuser("shard-1") as superuser:
+        assert superuser.execute("SELECT has_column_privilege('shop', 'people', 'hash', 'SELECT, INSERT, UPDATE')").fetchone() == (False,)
     people.remove(1)
     secure.sql("REVOKE ALL ON people_number_seq FROM shop")
     assert_denied("'people'.*'shop'.*people_number_seq", people.put_if_absent, 2, ada)

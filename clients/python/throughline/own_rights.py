@@ -20,7 +20,7 @@ SELECT rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND has_database_pr
     name, ARRAY(
         SELECT privilege FROM unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS privilege
         WHERE NOT (has_schema_privilege(relnamespace, 'USAGE') AND (has_table_privilege(pg_class.oid, privilege)
-            OR privilege = 'SELECT' AND has_any_column_privilege(pg_class.oid, 'SELECT'))))
+            OR CASE privilege WHEN 'DELETE' THEN false ELSE has_any_column_privilege(pg_class.oid, privilege) END)))
 FROM pg_catalog.pg_roles LEFT JOIN unnest(%s::text[]) AS given (name) ON true
     LEFT JOIN pg_catalog.pg_namespace ON nspname = (parse_ident(name))[1]::name
     LEFT JOIN pg_catalog.pg_class ON relnamespace = pg_namespace.oid AND relname = (parse_ident(name))[2]::name

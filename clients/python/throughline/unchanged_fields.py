@@ -23,11 +23,13 @@ def kept_or(column: TableColumn, changed: str) -> str:
 
 
 def holds(shape: TableShape, json: str) -> str:
-    """Returns the condition that the row already has what a JSON text would write."""
+    """Returns the condition that the row already has what a JSON text would write. It reads no column that the map omits."""
+    table = shape.name.replace("%", "%%")
     unchanged = "".join(
-        f" AND {_is_unchanged(column)}" for column in shape.columns if column.writable
+        f" AND ({literal(column.name)} <> ALL (source.names) OR {_is_unchanged(column)})" for column in shape.columns if column.writable
     )
-    return f"EXISTS (SELECT FROM (SELECT json_populate_record(target.*, {json}::json) AS fields OFFSET 0) AS source WHERE true{unchanged})"
+    return f"""EXISTS (SELECT FROM (SELECT json_populate_record(ROW((NULL::{table}).*)::{table}, {json}::json) AS fields,
+        ARRAY(SELECT json_object_keys({json}::json)) AS names OFFSET 0) AS source WHERE true{unchanged})"""
 
 
 def _is_unchanged(column: TableColumn) -> str:

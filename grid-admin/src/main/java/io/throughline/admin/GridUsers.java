@@ -80,14 +80,27 @@ public final class GridUsers {
      * @param administratorPassword null leaves out the first administrator
      */
     public UserChanges setUp(@Nullable Secret administratorPassword) {
+        return change(transaction -> setUp(transaction, administratorPassword));
+    }
+
+    /**
+     * As {@link #setUp}, and takes the columns that maps omit from the users that Throughline has made. Members and resilient clients up to
+     * release 0.6.0 refuse the writes of such a user.
+     */
+    public UserChanges repair(@Nullable Secret administratorPassword) {
         return change(transaction -> {
-            transaction.createGroups();
-            transaction.allowEndingStalledClients();
-            if (administratorPassword != null) {
-                transaction.add(
-                        administrator(config), administratorPassword, false, List.of(UserRight.of(Right.ADMINISTER)));
-            }
+            setUp(transaction, administratorPassword);
+            transaction.narrowGrants();
         });
+    }
+
+    private void setUp(UserTransaction transaction, @Nullable Secret administratorPassword) {
+        transaction.createGroups();
+        transaction.allowEndingStalledClients();
+        if (administratorPassword != null) {
+            transaction.add(
+                    administrator(config), administratorPassword, false, List.of(UserRight.of(Right.ADMINISTER)));
+        }
     }
 
     /**

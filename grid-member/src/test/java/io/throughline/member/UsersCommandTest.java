@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.throughline.admin.users.UsersCheck;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -395,10 +396,81 @@ class UsersCommandTest {
         }
     }
 
+    private static void assertReachesOnlyShownColumns(String writer) throws SQLException {
+        for (String statement : List.of(
+                "SELECT hash FROM people.staff",
+                "UPDATE people.staff SET hash = 'mine'",
+                "INSERT INTO people.staff (id, hash) VALUES (9, 'mine')")) {
+            assertThatThrownBy(() -> grid.as(writer, grid.older, statement)).hasMessageContaining("permission denied");
+        }
+        grid.as(writer, grid.older, "UPDATE people.staff SET name = name WHERE xmax::text <> ''");
+    }
+
     @Test
-    void a_reader_gets_no_omitted_column_and_a_writer_is_told_of_it() throws Exception {
+    void a_writer_reaches_no_omitted_column_and_still_writes_directly() throws Exception {
+        assertThat(grid.add("pia --write staff").expect(0).out()).contains("staff: read, write");
+
+        assertReachesOnlyShownColumns("pia");
+        HazelcastJsonValue renamed = new HazelcastJsonValue("{\"name\": \"Pia\"}");
+        grid.older.execute(UsersServers.DATABASE, "INSERT INTO people.staff VALUES (2, 2, 'Bo', 'kept')");
+        try (DirectGrid own = DirectGrid.open(grid.config("pia", ""), new SimpleMeterRegistry())) {
+            DirectMap staff = own.map("staff", Long.class);
+            write(staff.put(2L, renamed));
+            assertThat(grid.older.one(UsersServers.DATABASE, "SELECT name || hash FROM people.staff WHERE id = 2"))
+                    .isEqualTo("Piakept");
+            write(staff.replace(2L, new HazelcastJsonValue("{\"id\":2,\"number\":2,\"name\":\"Pia\"}"), renamed));
+            write(staff.remove(2L));
+            write(staff.putIfAbsent(2L, renamed));
+            write(staff.remove(2L));
+        }
+        grid.users("remove pia").expect(0);
+        assertThat(exists("pia")).containsOnly("f");
+    }
+
+    @Test
+    void the_set_up_narrows_the_grants_of_our_roles_and_leaves_other_roles_alone() throws Exception {
+        grid.add("quin --write staff").expect(0);
+        grid.everywhere("CREATE ROLE own_app LOGIN; GRANT ALL ON people.staff TO own_app");
+        try {
+            grid.older.execute(UsersServers.DATABASE, "GRANT SELECT, INSERT, UPDATE ON people.staff TO quin");
+            grid.older.execute(UsersServers.DATABASE, "GRANT throughline_users TO own_app");
+            try (Connection connection = DriverManager.getConnection(
+                    "jdbc:postgresql://" + grid.older.address() + "/shop", "throughline", grid.password)) {
+                assertThat(UsersCheck.onPrimary(connection, grid.config("throughline", ""), "older", "older"))
+                        .anyMatch(finding -> finding.toString().contains("\"quin\" can read or change"));
+            }
+
+            assertThat(grid.users("setup").expect(0).err())
+                    .contains("\"own_app\" can read or change in SQL what map 'staff' omits: hash")
+                    .doesNotContain("quin");
+
+            assertReachesOnlyShownColumns("quin");
+            assertThat(grid.users("add quin --write staff --dry-run").out()).contains("-- older needs no change.");
+        } finally {
+            grid.everywhere("DROP OWNED BY own_app; DROP ROLE own_app");
+            grid.users("remove quin");
+        }
+    }
+
+    @Test
+    void a_writer_loses_all_its_columns_although_the_table_has_gained_one() throws Exception {
+        grid.add("rae --write staff").expect(0);
+        grid.older.execute(UsersServers.DATABASE, "ALTER TABLE people.staff ADD later text");
+        try {
+            grid.users("revoke rae --write staff").expect(0);
+
+            assertThat(grid.ask("SELECT has_any_column_privilege('rae', 'people.staff', 'SELECT, INSERT, UPDATE')"))
+                    .containsOnly("f");
+        } finally {
+            grid.older.execute(UsersServers.DATABASE, "ALTER TABLE people.staff DROP later");
+            grid.users("remove rae");
+        }
+    }
+
+    @Test
+    void a_reader_gets_no_omitted_column() throws Exception {
         assertThat(grid.add("oda --read staff").expect(0).out()).contains("staff: read");
-        assertThat(grid.users("add oda --write staff").expect(0).err()).contains("omits: hash");
+        grid.users("add oda --write staff").expect(0);
         grid.users("revoke oda --write staff").expect(0);
 
         assertThatThrownBy(() -> grid.as("oda", grid.older, "SELECT hash FROM people.staff"))
@@ -411,7 +483,9 @@ class UsersCommandTest {
                     .contains("Ada");
         }
         grid.older.execute(UsersServers.DATABASE, "GRANT SELECT (hash) ON people.staff TO oda");
-        assertThat(grid.users("add oda --read staff").expect(0).err()).contains("can read them in SQL: hash");
+        grid.users("add oda --read staff").expect(0);
+        assertThatThrownBy(() -> grid.as("oda", grid.older, "SELECT hash FROM people.staff"))
+                .hasMessageContaining("permission denied");
         grid.users("remove oda").expect(0);
         assertThat(exists("oda")).containsOnly("f");
     }

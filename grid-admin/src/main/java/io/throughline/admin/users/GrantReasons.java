@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 final class GrantReasons {
 
-    /** Stands for SELECT on only those columns that the map shows. */
-    static final String COLUMNS = "SELECT of columns";
+    /** Comments of earlier releases have this word for a reader of a map that omits columns. */
+    private static final String SELECT_OF_COLUMNS = "SELECT of columns";
 
     private static final Map<String, List<String>> RIGHTS = Map.of(
             "write", Right.PROCESS.privileges(),
@@ -25,18 +25,21 @@ final class GrantReasons {
             "delete", Right.DELETE.privileges(),
             "clear", Right.CLEAR.privileges());
 
-    private static final List<String> WORDS = Stream.of(RIGHTS.keySet(), TableRights.ALL, List.of(COLUMNS))
-            .flatMap(words -> words.stream())
-            .toList();
+    private static final List<String> WORDS =
+            Stream.concat(RIGHTS.keySet().stream(), TableRights.ALL.stream()).toList();
 
     private final String map;
     private final Set<String> reasons = new HashSet<>();
 
-    /** @param held the privileges that are granted to the role itself */
-    GrantReasons(String map, RoleComment comment, Set<String> held) {
+    /**
+     * @param held the privileges that are granted to the role itself
+     * @param partlyHeld also those that it has on only some of the map's columns, as after the table has gained one
+     */
+    GrantReasons(String map, RoleComment comment, Set<String> held, Set<String> partlyHeld) {
         this.map = map;
         WORDS.stream()
-                .filter(word -> comment.has(word, map) && covers(held, word))
+                .filter(word -> comment.has(word, map) || (word.equals("SELECT") && comment.has(SELECT_OF_COLUMNS, map)))
+                .filter(word -> partlyHeld.containsAll(privilegesOf(word)))
                 .forEach(reasons::add);
         Set<String> explained = privileges();
         held.stream().filter(privilege -> !explained.contains(privilege)).forEach(reasons::add);
@@ -46,19 +49,13 @@ final class GrantReasons {
         return RIGHTS.getOrDefault(reason, List.of(reason));
     }
 
-    private static boolean covers(Set<String> privileges, String reason) {
-        return privileges.containsAll(privilegesOf(reason))
-                || (reason.equals(COLUMNS) && privileges.contains("SELECT"));
-    }
-
     Set<String> privileges() {
         return reasons.stream().flatMap(reason -> privilegesOf(reason).stream()).collect(Collectors.toSet());
     }
 
-    /** @param omitsColumns whether the table has columns that the map does not show */
-    void add(UserRight right, boolean omitsColumns) {
-        String reason = right.right() != Right.READ ? right.word() : omitsColumns ? COLUMNS : "SELECT";
-        if (hasRights() || !covers(privileges(), reason)) {
+    void add(UserRight right) {
+        String reason = right.right() == Right.READ ? "SELECT" : right.word();
+        if (hasRights() || !privileges().containsAll(privilegesOf(reason))) {
             reasons.add(reason);
         }
     }
@@ -93,6 +90,7 @@ final class GrantReasons {
 
     /** Privileges alone need no lines, because the grants show them. */
     void writeTo(RoleComment comment) {
+        comment.set(SELECT_OF_COLUMNS, map, false);
         WORDS.forEach(word -> comment.set(word, map, hasRights() && reasons.contains(word)));
     }
 }

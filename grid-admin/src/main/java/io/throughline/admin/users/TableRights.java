@@ -1,5 +1,6 @@
 package io.throughline.admin.users;
 
+import java.util.stream.Stream;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UserTableConfig;
@@ -37,8 +38,13 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
     private static final String ON_TABLE = ENTRIES + "SELECT privilege_type FROM entries WHERE attname IS NULL";
     private static final String ANYWHERE = ENTRIES + "SELECT privilege_type FROM entries";
 
-    private static final String READ_COLUMNS =
-            ENTRIES + "SELECT attname FROM entries WHERE attname IS NOT NULL AND privilege_type = 'SELECT'";
+    private static final String COLUMNS =
+            ENTRIES + "SELECT attname FROM entries WHERE attname IS NOT NULL AND privilege_type = ?";
+
+    /** The empty name stands for the whole table. Only the role that has made a grant can revoke it. */
+    private static final String REVOCABLE = ENTRIES + """
+            SELECT coalesce(attname, '') FROM entries
+            WHERE privilege_type = ? AND (grantor = relowner OR pg_get_userbyid(grantor) = current_user)""";
 
     private static final String OTHER_GRANTORS = ENTRIES
             + "SELECT grantor FROM entries WHERE grantor <> relowner AND pg_get_userbyid(grantor) <> current_user";
@@ -70,7 +76,9 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
                 WHERE refobjid = role AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())
                   AND relnamespace = id AND relkind <> 'S' AND objid <> ALL (string_to_array(?, ',')::oid[]))
             AND NOT EXISTS (
-                SELECT FROM %s JOIN pg_class AS filled ON filled.oid = adrelid, aclexplode(filled.relacl) AS granted
+                SELECT FROM %s JOIN pg_class AS filled ON filled.oid = adrelid,
+                    LATERAL (SELECT filled.relacl UNION ALL SELECT attacl FROM pg_attribute WHERE attrelid = adrelid) AS lists (acl),
+                    aclexplode(lists.acl) AS granted
                 WHERE sequence.oid = id AND granted.grantee = role AND granted.privilege_type = 'INSERT'
                   AND adrelid <> ALL (string_to_array(?, ',')::oid[]))""".formatted(UserTableCatalog.SEQUENCES);
 
@@ -95,58 +103,81 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
         return table.isView() || (map.userTable() != null && map.userTable().readOnly());
     }
 
-    /** Returns those of {@link #ALL} and {@link GrantReasons#COLUMNS} that the role has. */
+    /** Returns those of {@link #ALL} that the role has on the table, or on all columns that the map shows. */
     Set<String> held() throws SQLException {
         Set<String> held = new HashSet<>(ask(ON_TABLE));
         held.retainAll(ALL);
         List<String> shown = MapColumns.shown(map);
-        if (!shown.isEmpty() && ask(READ_COLUMNS).containsAll(shown)) {
-            held.add(GrantReasons.COLUMNS);
+        for (String privilege : MapColumns.PRIVILEGES) {
+            if (!shown.isEmpty() && ask(COLUMNS, privilege).containsAll(shown)) {
+                held.add(privilege);
+            }
         }
         return held;
     }
 
-    /** Returns the omitted columns that the role was granted one by one, as when the map still showed them. */
-    List<String> grantedOmittedColumns() throws SQLException {
-        return MapColumns.omitted(map).stream()
-                .filter(ask(READ_COLUMNS)::contains)
-                .toList();
+    /** Returns the privileges that the role has on the table or on any column. */
+    Set<String> partlyHeld() throws SQLException {
+        return Set.copyOf(ask(ANYWHERE));
     }
 
     boolean hasGrants() throws SQLException {
         return !ask(ANYWHERE).isEmpty();
     }
 
-    /**
-     * Returns the statements that leave the role with these privileges. A REVOKE on a table also takes that privilege on each column.
-     *
-     * @param unwanted the privileges that must not stay on single columns either
-     */
-    List<String> changeTo(Set<String> wanted, Collection<String> unwanted) throws SQLException {
+    /** Returns the statement, if it is needed, that takes these privileges. A REVOKE on a table also takes them on each column. */
+    List<String> revoke(Collection<String> unwanted) throws SQLException {
+        return statement(
+                "REVOKE",
+                ALL.stream()
+                        .filter(unwanted::contains)
+                        .filter(partlyHeld()::contains)
+                        .toList());
+    }
+
+    /** Returns the statement, if it is needed, that gives these privileges. It gives none on a column that the map omits. */
+    List<String> grant(Set<String> wanted) throws SQLException {
+        List<String> onTable = ask(ON_TABLE);
         Set<String> held = held();
-        List<String> anywhere = ask(ANYWHERE);
-        boolean onColumns = wanted.contains(GrantReasons.COLUMNS)
-                && !wanted.contains("SELECT")
-                && !MapColumns.shown(map).isEmpty();
-        List<String> surplus = ALL.stream()
-                .filter(privilege -> !wanted.contains(privilege))
-                .filter(privilege ->
-                        held.contains(privilege) || (unwanted.contains(privilege) && anywhere.contains(privilege)))
+        List<String> lacking = new ArrayList<>();
+        for (String privilege : ALL) {
+            boolean complete = onTable.contains(privilege)
+                    || (held.contains(privilege)
+                            && ask(COLUMNS, privilege).containsAll(MapColumns.granted(privilege, map)));
+            if (wanted.contains(privilege) && !complete) {
+                lacking.add(MapColumns.inGrant(privilege, map));
+            }
+        }
+        return statement("GRANT", lacking);
+    }
+
+    /** Returns the statements that take the role's privileges from the columns that the map omits, and leave them on the others. */
+    List<String> narrow() throws SQLException {
+        List<String> omitted = MapColumns.omitted(map);
+        if (omitted.isEmpty()) {
+            return List.of();
+        }
+        List<String> taken = new ArrayList<>();
+        List<String> given = new ArrayList<>();
+        for (String privilege : MapColumns.PRIVILEGES) {
+            List<String> places = ask(REVOCABLE, privilege);
+            List<String> columns = omitted.stream().filter(places::contains).toList();
+            if (places.contains("")) {
+                taken.add(privilege);
+                given.add(MapColumns.inGrant(privilege, map));
+            } else if (!columns.isEmpty()) {
+                taken.add(MapColumns.on(privilege, columns));
+            }
+        }
+        return Stream.concat(statement("REVOKE", taken).stream(), statement("GRANT", given).stream())
                 .toList();
-        List<String> lacking = new ArrayList<>(ALL.stream()
-                .filter(privilege -> wanted.contains(privilege) && !held.contains(privilege))
-                .toList());
-        if (onColumns && (surplus.contains("SELECT") || !held.contains(GrantReasons.COLUMNS))) {
-            lacking.add(MapColumns.select(map));
-        }
-        List<String> statements = new ArrayList<>();
-        if (!surplus.isEmpty()) {
-            statements.add("REVOKE " + String.join(", ", surplus) + " ON " + table.name() + " FROM " + role);
-        }
-        if (!lacking.isEmpty()) {
-            statements.add("GRANT " + String.join(", ", lacking) + " ON " + table.name() + " TO " + role);
-        }
-        return statements;
+    }
+
+    private List<String> statement(String verb, List<String> privileges) {
+        return privileges.isEmpty()
+                ? List.of()
+                : List.of(verb + " " + String.join(", ", privileges) + " ON " + table.name()
+                        + (verb.equals("GRANT") ? " TO " : " FROM ") + role);
     }
 
     /** Returns the schema and the sequences that the role needs and may not use, as they stand in a GRANT. */
@@ -183,6 +214,10 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
             ids.add(id());
         }
         return ids;
+    }
+
+    private List<String> ask(String query, String privilege) throws SQLException {
+        return Queries.column(connection, query, id(), role, privilege);
     }
 
     private List<String> ask(String query) throws SQLException {

@@ -70,6 +70,11 @@ public final class UserOutcome {
             } else if (!roles.missing(connection).isEmpty()) {
                 faults.add(shard.name() + ": the grants of the groups are incomplete. Run 'users setup' again.");
             }
+            for (OmittedColumns.Reach reach : new OmittedColumns(connection, roles, shard.name()).find()) {
+                if (goal == null || goal.name().equals(reach.user())) {
+                    notes.add(reach.describe() + ".");
+                }
+            }
         } catch (SQLException e) {
             faults.add(shard.name() + ": the result could not be checked: " + SqlReason.of(e)
                     + ". Run the same command again.");

@@ -1,5 +1,7 @@
 package io.throughline.admin.users;
 
+import java.util.Optional;
+import java.util.HashSet;
 import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
@@ -132,35 +134,39 @@ final class UserPlan {
                         && !GrantsQuery.isLookedUp(map)
                         && own.columns().values().stream().anyMatch(UserTableConfig.ColumnRule::omit),
                 "Map '" + map.name() + "' is out of service, so the columns to grant are unknown. Run doctor.");
-        GrantReasons reasons = new GrantReasons(map.declaredAs(), comment, table.held());
+        GrantReasons reasons = reasonsOn(table);
         for (UserRight wanted : rights) {
             refuseIf(
                     table.isReadOnly() && wanted.right() != Right.READ,
                     "Map '" + wanted.map() + "' is read-only or on a view, so it can only be given with --read.");
-            reasons.add(wanted, !MapColumns.omitted(map).isEmpty());
+            reasons.add(wanted);
         }
-        change(table, reasons, List.of());
-        List<String> granted = table.grantedOmittedColumns();
-        if (!granted.isEmpty() && !reasons.privileges().contains("SELECT")) {
-            notes.accept(role + " has an earlier grant on columns that map '" + map.name()
-                    + "' omits, and can read them in SQL: " + String.join(", ", granted)
-                    + ". To take that, run 'users revoke' with --read " + map.name() + ", and add the right again.");
-        }
+        narrow(table);
+        statements.addAll(table.grant(reasons.privileges()));
+        reasons.writeTo(comment);
         for (String object : table.closedSurroundings(reasons.privileges().contains("INSERT"))) {
             statements.add("GRANT USAGE ON " + object + " TO " + role);
             comment.set(USAGE, object, true);
         }
     }
 
-    private void change(TableRights table, GrantReasons reasons, List<String> unwanted) throws SQLException {
-        statements.addAll(table.changeTo(reasons.privileges(), unwanted));
-        reasons.writeTo(comment);
-        List<String> omitted = MapColumns.omitted(table.map());
-        if (!omitted.isEmpty() && reasons.privileges().contains("SELECT")) {
-            notes.accept(role + " has its grants on all of " + table.table().name()
-                    + ", so in SQL it also reaches the columns that map '"
-                    + table.map().name() + "' omits: "
-                    + String.join(", ", omitted) + ". Only a user that is added with --read alone is kept from them.");
+    private GrantReasons reasonsOn(TableRights table) throws SQLException {
+        return new GrantReasons(table.map().declaredAs(), comment, table.held(), table.partlyHeld());
+    }
+
+    /** Returns the statements that keep the role from the columns that a map omits. */
+    List<String> narrow(GridMapConfig shaped) throws SQLException {
+        Optional<TableRights> table = TableRights.find(connection, shaped, role);
+        if (table.isPresent()) {
+            narrow(table.get());
+        }
+        return List.copyOf(statements);
+    }
+
+    /** A role that Throughline did not make may need the whole table for its other programs. */
+    private void narrow(TableRights table) throws SQLException {
+        if (isOurs() && !owns(table)) {
+            statements.addAll(table.narrow());
         }
     }
 
@@ -248,15 +254,16 @@ final class UserPlan {
         refuseIf(
                 owns(table) && rights.stream().anyMatch(right -> right != Right.PROCESS),
                 role + " owns " + table.table().name() + ". Give the table another owner, or remove the user.");
-        GrantReasons reasons = new GrantReasons(map, comment, table.held());
-        boolean hadGrants = !reasons.privileges().isEmpty();
+        GrantReasons reasons = reasonsOn(table);
+        Set<String> unwanted = new HashSet<>(reasons.privileges());
+        boolean hadGrants = !unwanted.isEmpty();
         rights.forEach(reasons::revoke);
         boolean all = rights.contains(Right.READ);
-        change(
-                table,
-                reasons,
-                all ? TableRights.ALL : rights.contains(Right.WRITE) ? List.of("INSERT", "UPDATE") : List.of());
+        unwanted.addAll(all ? TableRights.ALL : rights.contains(Right.WRITE) ? List.of("INSERT", "UPDATE") : List.of());
         Set<String> left = reasons.privileges();
+        unwanted.removeAll(left);
+        statements.addAll(table.revoke(unwanted));
+        reasons.writeTo(comment);
         if (hadGrants && left.isEmpty() && !all) {
             notes.accept(role + " could read " + map + " only as part of that right. 'users add' with --read " + map
                     + " gives reading back.");
@@ -303,7 +310,7 @@ final class UserPlan {
         List<String> objects = new ArrayList<>();
         for (TableRights table : tables) {
             if (!owns(table)) {
-                statements.addAll(table.changeTo(Set.of(), TableRights.ALL));
+                statements.addAll(table.revoke(TableRights.ALL));
             }
             objects.addAll(table.revocableObjects());
         }

@@ -1,5 +1,6 @@
 package io.throughline.admin.users;
 
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.admin.setup.RefusedPassword;
 import io.throughline.admin.setup.ServerChange;
 import io.throughline.admin.setup.ServerPreparation;
@@ -46,6 +47,9 @@ public final class UserTransaction implements AutoCloseable {
     private static final String SESSION = """
             SELECT set_config('lock_timeout', '20s', false)
             UNION ALL SELECT set_config(name, '', false) FROM pg_settings WHERE name = 'createrole_self_grant'""";
+
+    private static final String OWN_ROLES =
+            "SELECT rolname FROM pg_roles WHERE split_part(shobj_description(oid, 'pg_authid'), chr(10), 1) = ? ORDER BY 1";
 
     private interface Step {
         void on(String shard, Connection connection) throws SQLException;
@@ -141,6 +145,19 @@ public final class UserTransaction implements AutoCloseable {
                 } else {
                     notes.add("A user's resilient client that stalls can keep its rows locked until a superuser runs: "
                             + grant.statement());
+                }
+            }
+        });
+    }
+
+    /** Takes the columns that maps omit from the roles that Throughline has made. A user that cannot log in at present counts too. */
+    public void narrowGrants() {
+        onEach((shard, connection) -> {
+            for (GridMapConfig map : new OmittedColumns(connection, roles, shard).maps()) {
+                for (String name : Queries.column(connection, OWN_ROLES, roles.mark())) {
+                    if (!roles.groups().contains(name)) {
+                        apply(shard, connection, same -> plan(shard, same, name).narrow(map));
+                    }
                 }
             }
         });

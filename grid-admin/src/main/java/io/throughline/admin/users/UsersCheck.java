@@ -129,6 +129,11 @@ public final class UsersCheck {
                 grantedToPublic(connection, map).ifPresent(text -> findings.add(warning(where, text)));
             }
         }
+        for (OmittedColumns.Reach reach : new OmittedColumns(connection, roles, shard).find()) {
+            if (reach.ours()) {
+                findings.add(warning(where, reach.describe()));
+            }
+        }
         List<GridMapConfig> inService = UserTables.of(
                         shard, withShapes(connection, config, shard).maps())
                 .stream()

@@ -19,14 +19,10 @@ class GrantReasonsTest {
 
         Role after(Consumer<GrantReasons> command) {
             RoleComment lines = new RoleComment(comment);
-            GrantReasons reasons = new GrantReasons("kv", lines, held);
+            GrantReasons reasons = new GrantReasons("kv", lines, held, held);
             command.accept(reasons);
             reasons.writeTo(lines);
-            Set<String> privileges = new HashSet<>(reasons.privileges());
-            if (privileges.contains("SELECT")) {
-                privileges.remove(GrantReasons.COLUMNS);
-            }
-            return new Role(privileges, lines.text("mark"));
+            return new Role(reasons.privileges(), lines.text("mark"));
         }
     }
 
@@ -34,7 +30,6 @@ class GrantReasonsTest {
     void adding_a_right_and_revoking_it_leaves_what_was_there_before() {
         Random random = new Random(69);
         for (int run = 0; run < 1_000; run++) {
-            boolean omits = random.nextBoolean();
             // A user of an earlier release has grants, and nothing that explains them.
             Role role = new Role(
                     random.nextBoolean()
@@ -43,7 +38,7 @@ class GrantReasonsTest {
                     "mark");
             for (int step = 0; step < 8; step++) {
                 Right right = OPTIONS.get(random.nextInt(4));
-                Role with = role.after(reasons -> reasons.add(UserRight.on(right, "kv"), omits));
+                Role with = role.after(reasons -> reasons.add(UserRight.on(right, "kv")));
                 boolean had = switch (right) {
                     case READ -> !role.held().isEmpty();
                     case PROCESS -> role.comment().contains("process");

@@ -27,9 +27,10 @@ public record RightsCheck(GridConfig config) {
     private static final int ANSWER_SECONDS = 3;
     private static final String IN_GROUP = "SELECT pg_has_role(to_regrole(quote_ident(?)), ?)";
 
-    /** A reader may have only the map's columns. */
+    /** A user may have only the map's columns. */
     private static final String ON_TABLE = """
-            SELECT (has_table_privilege(relation, privilege) OR privilege = 'SELECT' AND has_any_column_privilege(relation, 'SELECT')) IS NOT FALSE
+            SELECT CASE WHEN privilege IN ('DELETE', 'TRUNCATE') THEN has_table_privilege(relation, privilege)
+                ELSE has_any_column_privilege(relation, privilege) END IS NOT FALSE
             FROM (VALUES (to_regclass(?), ?)) AS given (relation, privilege)""";
 
     /**

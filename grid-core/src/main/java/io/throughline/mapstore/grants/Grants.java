@@ -62,10 +62,9 @@ public record Grants(Set<String> roles, Map<String, Set<String>> privileges, Map
                     + " has row-level security, and members cannot hide rows from some users. Disable it, or give the user BYPASSRLS.";
         }
         List<String> needs = new ArrayList<>();
-        boolean onColumns = right == Right.READ && !MapColumns.omitted(map).isEmpty();
         List<String> lacking = right.privileges().stream()
                 .filter(privilege -> !held.contains(privilege))
-                .map(privilege -> onColumns ? MapColumns.select(map) : privilege)
+                .map(privilege -> MapColumns.inGrant(privilege, map))
                 .toList();
         if (!lacking.isEmpty()) {
             needs.add("GRANT " + String.join(", ", lacking) + " ON " + map.table() + " TO " + TableShape.quoted(user));

@@ -21,7 +21,7 @@ public final class GrantsQuery {
      * {@code pg_has_role} is true for every superuser, so membership must also be on record. Otherwise a member would let anybody guess a
      * superuser's password, past the addresses of pg_hba.conf. Tables are found by a join, because {@code to_regclass} fails for the whole
      * query if one schema is forbidden. The test for policies follows PostgreSQL's {@code check_enable_rls}. Grants on columns
-     * give SELECT if they cover all that the map shows.
+     * count if they cover all that the map shows.
      */
     private static final String SQL = """
             WITH RECURSIVE admitted (id) AS (
@@ -48,8 +48,8 @@ public final class GrantsQuery {
             )
             SELECT rolname, roles, declared, ARRAY(
                 SELECT privilege FROM unnest('{SELECT, INSERT, UPDATE, DELETE, TRUNCATE}'::text[]) AS privilege
-                WHERE has_table_privilege(id, relation, privilege) OR privilege = 'SELECT'
-                    AND (SELECT bool_and(has_column_privilege(id, relation, number, 'SELECT')) FROM unnest(shown) AS number)
+                WHERE has_table_privilege(id, relation, privilege) OR CASE WHEN privilege NOT IN ('DELETE', 'TRUNCATE')
+                    THEN (SELECT bool_and(has_column_privilege(id, relation, number, privilege)) FROM unnest(shown) AS number) END
                 UNION ALL
                 SELECT '%s' WHERE has_schema_privilege(id, relnamespace, 'USAGE')
                 UNION ALL

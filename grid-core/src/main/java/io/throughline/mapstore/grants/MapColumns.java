@@ -11,6 +11,12 @@ import java.util.stream.Stream;
 /** Which columns of a user's table a map shows. Both lists are empty for our own tables, and for one that was not looked up. */
 public final class MapColumns {
 
+    /** The privileges that PostgreSQL can grant on single columns. */
+    public static final List<String> PRIVILEGES = List.of("SELECT", "INSERT", "UPDATE");
+
+    /** An export needs ctid. A read on a standby and a direct write need xmin, and the search for a row's locker needs xmax. */
+    private static final List<String> OF_SYSTEM = List.of("ctid", "xmin", "xmax");
+
     private MapColumns() {}
 
     /** The key's columns are among them even if values omit them. */
@@ -36,11 +42,26 @@ public final class MapColumns {
                         .toList();
     }
 
-    /** Returns the privilege to read the shown columns, as it stands in a GRANT. An export also needs ctid, and a read on a standby xmin. */
-    public static String select(GridMapConfig map) {
-        boolean view = Objects.requireNonNull(map.userTable()).knownShape().view();
-        return shown(map).stream()
-                .map(TableShape::quoted)
-                .collect(Collectors.joining(", ", "SELECT (", view ? ")" : ", ctid, xmin)"));
+    /** Returns the columns on which a user needs a privilege. It returns none where the privilege is granted on the whole table. */
+    public static List<String> granted(String privilege, GridMapConfig map) {
+        if (!PRIVILEGES.contains(privilege) || omitted(map).isEmpty()) {
+            return List.of();
+        }
+        boolean readsTable = privilege.equals("SELECT")
+                && !Objects.requireNonNull(map.userTable()).knownShape().view();
+        return Stream.concat(shown(map).stream(), readsTable ? OF_SYSTEM.stream() : Stream.empty())
+                .toList();
+    }
+
+    /** Returns a privilege as it stands in a GRANT that leaves out the omitted columns. */
+    public static String inGrant(String privilege, GridMapConfig map) {
+        return on(privilege, granted(privilege, map));
+    }
+
+    /** Returns a privilege as it stands in SQL. Without columns, it is on the whole table. */
+    public static String on(String privilege, List<String> columns) {
+        return columns.isEmpty()
+                ? privilege
+                : columns.stream().map(TableShape::quoted).collect(Collectors.joining(", ", privilege + " (", ")"));
     }
 }

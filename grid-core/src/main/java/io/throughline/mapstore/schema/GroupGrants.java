@@ -23,8 +23,10 @@ public final class GroupGrants {
     private static final String ON_GUARDS =
             "GRANT SELECT, INSERT, UPDATE (not_before, attempts, admitted, written_at) ON throughline.own_row_guard TO ";
 
+    /** Up to release 0.6.0, {@code may_guard} knew only grants on whole tables. */
     private static final String GUARDS_MISSING = """
             SELECT guards IS NOT NULL AND (has_table_privilege(to_regrole(?), to_regclass('throughline.own_row_guard'), 'INSERT')
+                AND EXISTS (SELECT FROM pg_proc WHERE oid = to_regproc('throughline.may_guard') AND prosrc LIKE '%has_column_privilege%')
                 AND EXISTS (SELECT FROM pg_trigger WHERE tgrelid = guards AND tgname = 'check_guard' AND tgenabled <> 'D')) IS NOT TRUE
             FROM to_regclass('throughline.row_guard') AS guards""";
 

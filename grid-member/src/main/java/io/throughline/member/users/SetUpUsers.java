@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "setup",
-        description = {"Creates or repairs the users' groups and their grants.", "You can run it again at any time."},
+        description = {"Creates or repairs the users' groups and their grants.", "It also takes the columns that maps omit from the users that 'users add' has made.", "You can run it again at any time."},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footerHeading = "%nExamples:%n",
@@ -37,6 +37,6 @@ final class SetUpUsers implements Callable<Integer> {
     @Override
     public Integer call() {
         Secret password = change.userPassword(passwordFile);
-        return change.run(GridUsers::administrator, users -> users.setUp(password));
+        return change.run(GridUsers::administrator, users -> users.repair(password));
     }
 }

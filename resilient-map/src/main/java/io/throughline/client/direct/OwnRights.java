@@ -30,7 +30,7 @@ final class OwnRights {
 
     /**
      * A client's file need not name the members' role, so the group of users is known by its ending and by the schema that it opens. A
-     * reader may have only the map's columns, and members and PostgreSQL both check which.
+     * user may have only the map's columns, and members and PostgreSQL both check which.
      */
     private static final String SQL = """
         SELECT rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND has_database_privilege(current_database(), 'CONNECT')
@@ -39,7 +39,7 @@ final class OwnRights {
             name, ARRAY(
                 SELECT privilege FROM unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS privilege
                 WHERE NOT (has_schema_privilege(relnamespace, 'USAGE') AND (has_table_privilege(pg_class.oid, privilege)
-                    OR privilege = 'SELECT' AND has_any_column_privilege(pg_class.oid, 'SELECT'))))
+                    OR CASE privilege WHEN 'DELETE' THEN false ELSE has_any_column_privilege(pg_class.oid, privilege) END)))
         FROM pg_catalog.pg_roles LEFT JOIN unnest(?::text[]) AS given (name) ON true
             LEFT JOIN pg_catalog.pg_namespace ON nspname = (parse_ident(name))[1]::name
             LEFT JOIN pg_catalog.pg_class ON relnamespace = pg_namespace.oid AND relname = (parse_ident(name))[2]::name

@@ -38,13 +38,14 @@ final class UnchangedFields {
                 + " ELSE " + changed + " END";
     }
 
-    /** Returns the condition that the row already has what a JSON text would write. */
+    /** Returns the condition that the row already has what a JSON text would write. It reads no column that the map omits. */
     static String holds(TableShape shape, String json) {
-        return "EXISTS (SELECT FROM (SELECT json_populate_record(target.*, " + json
-                + "::json) AS fields OFFSET 0) AS source WHERE true"
+        return "EXISTS (SELECT FROM (SELECT " + UserLayout.fieldsOf(shape.name(), json) + " AS fields, ARRAY(SELECT json_object_keys("
+                + json + "::json)) AS names OFFSET 0) AS source WHERE true"
                 + shape.columns().stream()
                         .filter(Column::writable)
-                        .map(column -> " AND " + isUnchanged(column))
+                        .map(column -> " AND (" + SqlTerms.literal(column.name()) + " <> ALL (source.names) OR "
+                                + isUnchanged(column) + ")")
                         .collect(Collectors.joining())
                 + ")";
     }
