@@ -88,7 +88,10 @@ public enum ErrorCode {
     MAP_INTERCEPTED,
     /** Another program changed a row that the write depends on. If the call was refused, repeat it or its transaction. */
     ROW_CHANGED,
-    /** The map's table is missing or does not fit, or a role lacks rights on it. The map comes back by itself when you correct that. */
+    /**
+     * The map's table is missing or does not fit, a role lacks rights on it, or the map lacks its interceptor. The map comes back by itself
+     * when you correct that.
+     */
     MAP_OUT_OF_SERVICE,
     /** The login failed, the user lacks a right, or Management Center may not write. The member's log has the cause of a failed login. */
     ACCESS_DENIED

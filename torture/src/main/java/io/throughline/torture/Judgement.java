@@ -55,25 +55,13 @@ final class Judgement {
                 .shardUnwell(troubles::shardUnwell)
                 .lockTimedOut(troubles::lockTimedOut)
                 .cutOff(troubles::cutOff);
-        InterceptorGap gap =
-                InterceptorGap.of(evidence.operations(), during(evidence.unrest(), Set.of(FaultName.RESTART_ALL)));
         boolean endedWell =
                 evidence.ailments().isEmpty() && evidence.unanswered().isEmpty();
         return new HistoryChecker(circumstances)
-                .check(
-                        evidence.operations().stream().map(gap::excuse).toList(),
-                        key -> gap.excuse(key, stored(evidence.rows(), key)))
+                .check(evidence.operations(), key -> stored(evidence.rows(), key))
                 .with(BackgroundWork.findings(evidence, circumstances, troubles))
                 .with(new CounterAndLockHistory(evidence.counterAndLock()).findings(endedWell))
                 .with(NeedlessFailures.in(evidence.resilientFailures(), troubles));
-    }
-
-    private static Predicate<Operation> during(List<Nemesis.Unrest> unrest, Set<FaultName> faults) {
-        List<Nemesis.Unrest> those = unrest.stream()
-                .filter(each -> each.faults().stream().anyMatch(faults::contains))
-                .toList();
-        return operation -> those.stream()
-                .anyMatch(each -> operation.invoked() <= each.ended() && operation.completed() >= each.begun());
     }
 
     /** A key's copies are the nodes of the shard that has a row of it; where none has, every node. */

@@ -136,10 +136,9 @@ final class JudgementTest {
     }
 
     @Test
-    void a_value_may_miss_the_interceptor_only_while_all_members_restart() {
-        assertThat(afterFault(FaultName.RESTART_ALL, 12, Masks.unmask("v"))).isEqualTo(Verdict.GOOD);
-        assertThat(afterFault(FaultName.RESTART_ALL, 12, Masks.unmask("w"))).isEqualTo(Verdict.VIOLATED);
-        assertThat(afterFault(FaultName.RESTART_ALL, 9, Masks.unmask("v"))).isEqualTo(Verdict.VIOLATED);
+    void a_value_may_never_miss_the_interceptor() {
+        assertThat(afterFault(FaultName.RESTART_ALL, 12, "v")).isEqualTo(Verdict.GOOD);
+        assertThat(afterFault(FaultName.RESTART_ALL, 12, Masks.unmask("v"))).isEqualTo(Verdict.VIOLATED);
         assertThat(afterFault(FaultName.KILL_MEMBER, 12, Masks.unmask("v"))).isEqualTo(Verdict.VIOLATED);
     }
 }

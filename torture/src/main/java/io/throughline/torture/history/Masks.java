@@ -20,9 +20,4 @@ public final class Masks {
     public static String unmask(String stored) {
         return stored.startsWith(MASK) ? stored.substring(MASK.length()) : HAD_NO_MASK + stored;
     }
-
-    /** Returns the text that a client wrote, however often the interceptor has run. */
-    public static @Nullable String bare(@Nullable String text) {
-        return text == null ? null : text.replace(MASK, "").replace(HAD_NO_MASK, "");
-    }
 }

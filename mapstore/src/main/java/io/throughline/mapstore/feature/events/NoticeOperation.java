@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.events;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.serialization.DataSerializerHook;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  * Brings a notice to its partition's owner. It waits in the queue of its map and partition, so no write of a member comes between its look
  * at the rows and its events. It changes neither memory nor rows, and waits for no lock. Its answer says whether the map has listeners.
  */
-public final class NoticeOperation extends MapOperation implements ReadonlyOperation {
+public final class NoticeOperation extends MapOperation implements ReadonlyOperation, MissingInterceptors.NotNeeded {
 
     /** Hazelcast finds this class as a service. */
     public static final class Hook implements DataSerializerHook {

@@ -1,5 +1,12 @@
 package io.throughline.mapstore.feature.interceptors;
 
+import java.util.UUID;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.ErrorCode;
+import com.hazelcast.internal.services.RemoteService;
+import com.hazelcast.core.DistributedObject;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.InterceptorRegistry;
@@ -26,17 +33,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Marks a map on its shards while it has interceptors, because a resilient client must learn of them when no member answers. A mark
- * outlasts a restart and {@code destroy}, as the rows do. Hazelcast forgets its interceptors at both. Thread-safe.
+ * outlasts a restart and {@code destroy}, as the rows do. Hazelcast forgets its interceptors at both, so a marked map then refuses
+ * the calls that would pass them. Only a plain map loses its mark at {@code destroy}, together with its rows. Thread-safe.
  */
 public final class InterceptedMaps implements Feature {
 
-    private static final Logger log = LoggerFactory.getLogger(InterceptedMaps.class);
-
     private final MemberCore core;
     private final Map<MemberShard, ShardMarks> shards = new ConcurrentHashMap<>();
-
-    /** The maps that had interceptors before this member started or created them anew, and that have got none since. */
-    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
     private final Set<String> marked = ConcurrentHashMap.newKeySet();
 
@@ -73,30 +76,30 @@ public final class InterceptedMaps implements Feature {
 
     @Override
     public void install() {
-        shards.values().forEach(shard -> marked.addAll(shard.read()));
+        Deadline patience = Deadline.after(core.config().connections().startTimeout());
+        shards.values().forEach(shard -> marked.addAll(shard.read(patience)));
         Predicate<String> stored = core.config().storedMaps();
-        core.patches()
-                .install(
-                        Patch.INTERCEPTORS,
-                        hooks -> hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null));
+        core.patches().install(Patch.INTERCEPTORS, hooks -> {
+            hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null);
+            hooks.maps().wrapProxies(this::unmarkingPlainMaps);
+        });
     }
 
-    @Override
-    public @Nullable MapFeature forMap(MapWiring wiring) {
-        String map = wiring.table().map();
-        if (!marked.contains(map)) {
-            return null;
-        }
-        forgotten.add(map);
-        return new MapFeature() {
+    private RemoteService unmarkingPlainMaps(RemoteService next) {
+        return new RemoteService() {
             @Override
-            public void check(Verb verb, RowAddress row, Object value) {
-                if (forgotten.remove(map)) {
-                    log.warn(
-                            "Map {} is used without the interceptors that its rows were written with. Hazelcast forgets them at destroy"
-                                    + " and when all members restart. Add them again before the map is used (docs/guides/interceptors.md)",
-                            map);
+            public DistributedObject createDistributedObject(String map, UUID source, boolean local) {
+                return next.createDistributedObject(map, source, local);
+            }
+
+            @Override
+            public void destroyDistributedObject(String map, boolean local) {
+                if (!local
+                        && marked.contains(map)
+                        && core.config().map(map).filter(GridMapConfig::isPlain).isPresent()) {
+                    var _ = mark(map, false);
                 }
+                next.destroyDistributedObject(map, local);
             }
         };
     }
@@ -114,7 +117,6 @@ public final class InterceptedMaps implements Feature {
     }
 
     private synchronized CompletableFuture<Void> mark(String map, boolean intercepted) {
-        forgotten.remove(map);
         if (intercepted) {
             marked.add(map);
         } else {
@@ -128,26 +130,47 @@ public final class InterceptedMaps implements Feature {
     }
 
     /** Hazelcast calls it on every member, and never on a partition thread. */
-    private final class Registry extends InterceptorRegistry {
+    private final class Registry extends InterceptorRegistry implements MissingInterceptors {
 
         private final String map;
+        private volatile boolean missing;
 
         Registry(String map) {
             this.map = map;
+            this.missing = marked.contains(map);
+        }
+
+        @Override
+        public @Nullable RuntimeException refusal() {
+            if (!missing) {
+                return null;
+            }
+            return core.refusals()
+                    .answer(new RefusedException(
+                            ErrorCode.MAP_OUT_OF_SERVICE,
+                            "map '" + map + "' lacks the interceptor that its rows were written with, because Hazelcast forgets"
+                                    + " interceptors at destroy and when all members restart. Nothing was read or stored. Add it"
+                                    + " again with addInterceptor. If the map should have none, call removeInterceptor with any id"
+                                    + " (docs/guides/interceptors.md).",
+                            null));
         }
 
         @Override
         public synchronized void register(String id, MapInterceptor interceptor) {
             super.register(id, interceptor);
             if (!(interceptor instanceof ReadOnly)) {
+                missing = false;
                 tellShards(map, true);
             }
         }
 
+        /** Whoever removes an interceptor that only watches has not given up a missing one. */
         @Override
         public synchronized boolean deregister(String id) {
+            boolean onlyWatched = getId2InterceptorMap().get(id) instanceof ReadOnly;
             boolean removed = super.deregister(id);
-            if (getInterceptors().stream().allMatch(ReadOnly.class::isInstance)) {
+            if (!onlyWatched && getInterceptors().stream().allMatch(ReadOnly.class::isInstance)) {
+                missing = false;
                 tellShards(map, false);
             }
             return removed;

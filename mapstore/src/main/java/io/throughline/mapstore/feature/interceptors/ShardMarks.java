@@ -1,5 +1,8 @@
 package io.throughline.mapstore.feature.interceptors;
 
+import io.throughline.mapstore.shard.Backoff;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardErrands;
 import io.throughline.mapstore.shard.ShardPool;
@@ -32,13 +35,26 @@ final class ShardMarks implements MemberShard.Task {
         return pool.shard();
     }
 
-    /** Only a warning depends on the result, so a failure does not stop the member. */
-    List<String> read() {
-        try (ShardConnection connection = pool.connect()) {
-            return InterceptorMarks.all(connection.jdbc());
-        } catch (SQLException failure) {
-            log.warn("{}: {} cannot be read: {}", name(), InterceptorMarks.TABLE, failure.getMessage());
-            return List.of();
+    /** @throws StartRefusedException if the shard does not answer in time, because the member would serve its maps without their interceptors */
+    List<String> read(Deadline patience) {
+        Backoff backoff = new Backoff();
+        while (true) {
+            try (ShardConnection connection = pool.connect()) {
+                try {
+                    return InterceptorMarks.all(connection.jdbc());
+                } catch (SQLException failure) {
+                    connection.endFailedRead(failure);
+                    throw failure;
+                }
+            } catch (SQLException failure) {
+                if (patience.hasPassed()) {
+                    throw new StartRefusedException(
+                            name() + ": " + InterceptorMarks.TABLE + " cannot be read, so the maps with interceptors are unknown: "
+                                    + failure.getMessage() + ". Start the member again when the shard answers.",
+                            failure);
+                }
+                backoff.pause();
+            }
         }
     }
 

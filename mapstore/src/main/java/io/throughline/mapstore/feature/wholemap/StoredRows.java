@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.namespace.impl.NodeEngineThreadLocalContext;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
@@ -138,7 +139,13 @@ final class StoredRows {
                         null));
     }
 
+    /** Refuses a call whose result depends on interceptors that are missing. */
+    void checkInterceptors() {
+        MissingInterceptors.check(context.getMapContainer(table.map()));
+    }
+
     boolean hasInterceptors() {
+        checkInterceptors();
         return !context.getMapContainer(table.map())
                 .getInterceptorRegistry()
                 .getInterceptors()

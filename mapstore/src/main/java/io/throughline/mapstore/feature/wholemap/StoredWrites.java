@@ -123,6 +123,7 @@ final class StoredWrites {
     }
 
     private void requireConsent() {
+        rows.checkInterceptors(); // The owners' refusals would leave the caller in doubt whether something was changed.
         if (rows.table().config().wholeMapCalls() == WholeMapCalls.UNSTATED) {
             throw new RefusedException(
                     ErrorCode.WHOLE_MAP_REFUSED,

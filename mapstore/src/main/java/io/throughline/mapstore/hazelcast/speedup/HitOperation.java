@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.internal.locksupport.LockWaitNotifyKey;
 import com.hazelcast.internal.serialization.Data;
@@ -46,6 +47,7 @@ public final class HitOperation extends ReadonlyKeyBasedMapOperation implements 
         recordStore.checkIfLoaded();
         if (recordStore instanceof GridRecordStore records) {
             records.checkInService();
+            MissingInterceptors.check(mapContainer);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.GetAllOperation;
@@ -64,7 +65,7 @@ final class GivenKeys {
     }
 
     /** Unlike an application's getAll, it does not count as a use of the entries. */
-    static final class Load extends GetAllOperation {
+    static final class Load extends GetAllOperation implements MissingInterceptors.NotNeeded {
         Load(String map, List<Data> keys) {
             super(map, keys);
         }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
@@ -209,6 +210,7 @@ public abstract class GridRecordStore extends DefaultRecordStore {
     public @Nullable Object get(Data key, boolean backup, Address caller, boolean touch) {
         if (!backup) {
             checkInService();
+            MissingInterceptors.check(mapContainer);
             Overtaking.beforeRead(this, key);
         }
         return super.get(key, backup, caller, touch);
@@ -252,6 +254,7 @@ public abstract class GridRecordStore extends DefaultRecordStore {
 
     /** Called before a call without steps loads or stores. A processor of this map has the turn itself, so its calls overtake nothing. */
     void beforeNestedCall(Data key) {
+        MissingInterceptors.check(mapContainer);
         if (!runsProcessors) {
             Overtaking.beforeShard(this, key);
         }
@@ -465,8 +468,10 @@ public abstract class GridRecordStore extends DefaultRecordStore {
         return super.isTieredStorageEnabled();
     }
 
+    /** Missing ones count too, so that no shortcut passes their refusal. */
     public boolean hasInterceptors() {
-        return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
+        return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty()
+                || MissingInterceptors.refusalOf(mapContainer) != null;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * An operation that a member runs on one of its own partitions, and never sends. It waits in the queue of its map and partition like any
  * write. Afterwards the backups get what the owner holds for its keys.
  */
-public abstract class LocalOperation extends MapOperation implements MutatingOperation {
+public abstract class LocalOperation extends MapOperation implements MutatingOperation, MissingInterceptors.NotNeeded {
 
     protected LocalOperation(String map) {
         super(map);

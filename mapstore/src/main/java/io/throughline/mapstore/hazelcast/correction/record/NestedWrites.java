@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
@@ -53,6 +54,7 @@ public final class NestedWrites {
     }
 
     static <T extends @Nullable Object> T decide(GridRecordStore records, Data key, Supplier<T> call) {
+        MissingInterceptors.check(records.getMapContainer());
         StoreArguments arguments = StoreArguments.of(records.getMapContainer());
         FreshRows rows = new FreshRows(new State(records, null));
         long begun = System.nanoTime();

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.TriggerLoadIfNeededOperation;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
@@ -12,7 +13,7 @@ import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses the operations that read or write entries while their map is out of service on this member. */
+/** Refuses the operations that read or write entries while their map is out of service on this member, or lacks its interceptors. */
 final class ServiceCheck {
 
     private ServiceCheck() {}
@@ -24,7 +25,7 @@ final class ServiceCheck {
      */
     static @Nullable Step<?> refusal(Step<?> hazelcasts, State state) {
         RuntimeException outage = usesEntries(hazelcasts, state.getOperation())
-                ? GridRecordStore.of(state).outage()
+                ? outage(hazelcasts, state)
                 : null;
         return outage == null
                 ? null
@@ -33,6 +34,16 @@ final class ServiceCheck {
                             throw outage;
                         },
                         null);
+    }
+
+    private static @Nullable RuntimeException outage(Step<?> first, State state) {
+        GridRecordStore records = GridRecordStore.of(state);
+        RuntimeException outage = records.outage();
+        MapOperation operation = state.getOperation();
+        boolean passesInterceptors = first != UtilSteps.DIRECT_RUN_STEP
+                && !(operation instanceof MissingInterceptors.NotNeeded)
+                && !PartitionEviction.isAskedBy(operation);
+        return outage == null && passesInterceptors ? MissingInterceptors.refusalOf(records.getMapContainer()) : outage;
     }
 
     /** Backups, evictions, rollbacks and a first use of a partition must go on, because other members may serve the map. */

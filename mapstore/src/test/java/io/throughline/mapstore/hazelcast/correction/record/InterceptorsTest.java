@@ -46,6 +46,8 @@ class InterceptorsTest {
                 maps:
                   kv: {value-format: text, whole-map-calls: stored}
                   objects: {value-format: any, whole-map-calls: stored, entry-ttl: row}
+                  destroyed: {value-format: text, whole-map-calls: stored}
+                  plain: {value-format: text, semantics: plain}
                 """));
         maps().forEach(map -> map.addInterceptor(new Brackets()));
     }
@@ -150,6 +152,33 @@ class InterceptorsTest {
             });
             grid.shutDown(joined);
         }
+    }
+
+    @Test
+    void a_destroyed_map_is_refused_until_its_interceptor_is_added_again() {
+        IMap<String, String> map = destroyedWithInterceptor("destroyed");
+
+        assertThatThrownBy(() -> map.set("k", "clear")).hasMessageContaining("addInterceptor");
+        map.addInterceptor(new Brackets());
+
+        assertThat(map.get("k")).isEqualTo("v");
+    }
+
+    @Test
+    void a_plain_map_loses_its_interceptor_together_with_its_rows() {
+        IMap<String, String> map = destroyedWithInterceptor("plain");
+
+        map.set("k", "w");
+
+        assertThat(map.values()).containsExactly("w");
+    }
+
+    private IMap<String, String> destroyedWithInterceptor(String name) {
+        IMap<String, String> map = grid.member(0).getMap(name);
+        map.addInterceptor(new Brackets());
+        map.set("k", "v");
+        map.destroy();
+        return grid.member(0).getMap(name);
     }
 
     private AttemptEnvelope envelope(IMap<String, Object> map, long millisLeft) {
