@@ -376,6 +376,7 @@ public final class ServerCheck {
         MapChecks maps = MapChecks.on(connection, config, shard);
         maps.faults().values().stream().flatMap(List::stream).forEach(reason -> fault(where, "tables", reason));
         if (thorough) {
+            findings.addAll(MapFindings.of(connection, config, maps.usable(), where));
             Stream.concat(config.createdTables().stream(), maps.usable().stream())
                     .filter(GridMapConfig::isWatched)
                     .forEach(map -> look(

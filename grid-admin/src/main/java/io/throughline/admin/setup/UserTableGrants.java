@@ -42,6 +42,7 @@ final class UserTableGrants {
                 ? MigrationConfig.OWNER
                 : migration.credentials().user();
         for (GridMapConfig map : found.maps().values()) {
+            statements.addAll(inDatabase(connection -> UserTables.missingForQueries(connection, config, map)));
             if (map.isWatched()) {
                 statements.addAll(inDatabase(connection -> FeedTriggers.missingGrants(connection, map, owner)));
             }

@@ -97,8 +97,17 @@ public record TableShape(
         }
     }
 
-    /** The type under a column's domains, or that of its elements, by its name in {@code pg_type}. */
-    public record BaseType(String schema, String name, boolean isEnum) {
+    /**
+     * The type under a column's domains, or that of its elements, by its name in {@code pg_type}.
+     *
+     * @param ownOperators whether its comparisons are in its own schema, as those of an extension's type are
+     */
+    public record BaseType(String schema, String name, boolean isEnum, boolean ownOperators) {
+
+        /** Makes a type that PostgreSQL's own operators compare. */
+        public BaseType(String schema, String name, boolean isEnum) {
+            this(schema, name, isEnum, false);
+        }
 
         /** Tells whether this is char(n), which fills its values up with spaces. */
         public boolean isPadded() {

@@ -95,7 +95,9 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes, Li
                 coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true),
                 (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p'),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey)),
-                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e'
+                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e',
+                typnamespace <> 'pg_catalog'::regnamespace AND EXISTS (SELECT FROM pg_operator
+                    WHERE oprname = '=' AND oprleft = type AND oprright = type AND oprnamespace = typnamespace)
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
 
@@ -195,7 +197,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes, Li
                     row.getBoolean(9),
                     row.getInt(10),
                     row.getBoolean(11),
-                    new BaseType(row.getString(12), (asText ? "_" : "") + row.getString(13), row.getBoolean(14)));
+                    new BaseType(row.getString(12), (asText ? "_" : "") + row.getString(13), row.getBoolean(14), row.getBoolean(15)));
         });
     }
 

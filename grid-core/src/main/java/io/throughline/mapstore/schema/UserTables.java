@@ -144,6 +144,28 @@ public final class UserTables {
         return found;
     }
 
+    /**
+     * Returns the statements that open the schemas of the columns' types to the members' role, which may not exist yet. Only queries name
+     * those types, so a map is served without these grants.
+     *
+     * @param map with its shape
+     */
+    public static List<String> missingForQueries(Connection connection, GridConfig config, GridMapConfig map)
+            throws SQLException {
+        Object[] schemas = Objects.requireNonNull(map.userTable()).knownShape().columns().stream()
+                .map(column -> column.type().schema())
+                .toArray();
+        return Queries.column(
+                connection,
+                """
+                SELECT format('GRANT USAGE ON SCHEMA %s TO %I', oid::regnamespace, name) FROM pg_namespace, (VALUES (?)) AS given (name)
+                WHERE nspname = ANY (?::text[]) AND NOT has_schema_privilege(
+                    CASE WHEN to_regrole(quote_ident(name)) IS NULL THEN 'public' ELSE name END::name, oid, 'USAGE')
+                ORDER BY 1""",
+                config.database().credentials().user(),
+                String.valueOf(connection.createArrayOf("text", schemas)));
+    }
+
     /** No trigger notes a member's put, so a map on a table would not see one that went through the map on its partition. */
     private static void refuseWatchedWithinEachOther(
             Connection connection, Map<String, GridMapConfig> mapByOid, Found found) throws SQLException {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.row.Comparison;
@@ -66,16 +67,24 @@ public record ComparisonSql(Comparison comparison) implements JsonFilter {
         String one = "?::text::" + type;
         return switch (comparison.operator()) {
             case IN, LISTED ->
-                Sql.of(value + " = ANY (" + list + ")").withArray("text", arguments.toArray(String[]::new));
-            case LESS -> Sql.of(value + " < " + one).with(arguments.get(0));
-            case AT_MOST -> Sql.of(value + " <= " + one).with(arguments.get(0));
-            case GREATER -> Sql.of(value + " > " + one).with(arguments.get(0));
-            case AT_LEAST -> Sql.of(value + " >= " + one).with(arguments.get(0));
+                Sql.of(value + operator("=") + "ANY (" + list + ")").withArray("text", arguments.toArray(String[]::new));
+            case LESS -> Sql.of(value + operator("<") + one).with(arguments.get(0));
+            case AT_MOST -> Sql.of(value + operator("<=") + one).with(arguments.get(0));
+            case GREATER -> Sql.of(value + operator(">") + one).with(arguments.get(0));
+            case AT_LEAST -> Sql.of(value + operator(">=") + one).with(arguments.get(0));
             case BETWEEN ->
-                Sql.of(value + " BETWEEN " + one + " AND " + one)
+                Sql.of("(" + value + operator(">=") + one + " AND " + value + operator("<=") + one + ")")
                         .with(arguments.get(0))
                         .with(arguments.get(1));
         };
+    }
+
+    /** If the search path lacks the type's schema, a bare operator would fail, or compare a citext as text. */
+    private String operator(String symbol) {
+        TableShape.BaseType type = comparison.column().type();
+        return type.ownOperators()
+                ? " OPERATOR(" + TableShape.quoted(type.schema()) + "." + symbol + ") "
+                : " " + symbol + " ";
     }
 
     private String argumentType() {

@@ -161,7 +161,10 @@ class TypedQueryTest {
         shop = Shop.create(database, """
                 ALTER DATABASE %1$s SET timezone = 'Asia/Tokyo';
                 ALTER DATABASE %1$s SET search_path = shop;
-                CREATE EXTENSION citext;
+                CREATE SCHEMA extensions;
+                CREATE EXTENSION citext SCHEMA extensions;
+                GRANT USAGE ON SCHEMA extensions TO throughline;
+                SET search_path = shop, extensions;
                 CREATE TYPE mood AS ENUM ('sad', 'calm', 'glad');
                 CREATE DOMAIN feeling AS mood;
                 CREATE TABLE events (id integer PRIMARY KEY, at timestamptz, span interval, name citext);
@@ -268,6 +271,7 @@ class TypedQueryTest {
         int found = 0;
         try (Connection connection = shop.database().connect(Shop.SHARD);
                 Statement statement = connection.createStatement()) {
+            statement.execute("SET search_path = shop, extensions"); // The members' path lacks the schema of citext.
             for (int round = 0; round < ROUNDS; round++) {
                 Question question = question(random, types);
                 Set<Integer> expected = new HashSet<>();
