@@ -351,6 +351,30 @@ class SharedDatabaseTest {
                 newer.one("reports", "SELECT count(*) FROM customers").equals(rows));
     }
 
+    @Test
+    void the_set_up_opens_the_schema_of_a_type_and_doctor_warns_while_it_is_closed() throws IOException {
+        create(older, "typed");
+        older.execute(
+                "typed",
+                "SET ROLE app",
+                "CREATE SCHEMA extensions",
+                "CREATE EXTENSION citext SCHEMA extensions",
+                "ALTER TABLE customers ADD email extensions.citext");
+        GridDirectory grid = prepare(older, "typed", false);
+        Throughline.migrate(grid.throughlineYaml(), null);
+        assertThat(older.one("typed", "SELECT has_schema_privilege('" + member(grid) + "', 'extensions', 'USAGE')"))
+                .isEqualTo("t");
+
+        older.execute("typed", "REVOKE USAGE ON SCHEMA extensions FROM " + member(grid));
+
+        assertThat(findings(grid, "tables")).singleElement().satisfies(finding -> {
+            assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
+            assertThat(finding.text()).contains("GRANT USAGE ON SCHEMA extensions TO " + member(grid));
+        });
+        older.execute("typed", "SET ROLE app", "GRANT USAGE ON SCHEMA extensions TO " + member(grid));
+        remove(older, "typed", grid);
+    }
+
     private static void create(HandMadeServer server, String database) {
         server.execute("postgres", "CREATE DATABASE \"" + database + "\" OWNER app");
         server.execute(database, "SET ROLE app", CUSTOMERS);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.throughline.admin.users.UsersCheck;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -17,6 +16,7 @@ import io.throughline.admin.setup.AdministratorSessions;
 import io.throughline.admin.users.UserChanges;
 import io.throughline.admin.users.UserOutcome;
 import io.throughline.admin.users.UserRight;
+import io.throughline.admin.users.UsersCheck;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.DirectOperation;

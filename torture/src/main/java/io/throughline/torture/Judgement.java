@@ -7,13 +7,8 @@ import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.NodeRows;
-import io.throughline.torture.history.Operation;
-import io.throughline.torture.nemesis.FaultName;
-import io.throughline.torture.nemesis.Nemesis;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /** Hands to the checker what was seen, and what was going on meanwhile. Pure. */
 final class Judgement {

@@ -32,19 +32,21 @@ final class MapFindings {
                         Level.WARNING,
                         where,
                         "tables",
-                        map.setting() + ": a query fails if it compares a column whose type is in a schema that the members may not use."
+                        map.setting()
+                                + ": a query fails if it compares a column whose type is in a schema that the members may not use."
                                 + " Run as the schema's owner: " + String.join("; ", grants)));
             }
         }
         List<String> marked = Queries.holds(primary, SEES_MARKS) ? InterceptorMarks.all(primary) : List.of();
         if (!marked.isEmpty()) {
-            findings.add(new Finding(
-                    Level.FINE,
-                    where,
-                    "interceptors",
-                    "these maps refuse gets and writes while their interceptor is missing, as it is after all members have restarted: "
-                            + String.join(", ", marked).replaceAll("\\p{C}", "?")
-                            + ". Add it at every start, or call removeInterceptor with any id if a map should have none"));
+            findings.add(
+                    new Finding(
+                            Level.FINE,
+                            where,
+                            "interceptors",
+                            "these maps refuse gets and writes while their interceptor is missing, as it is after all members have restarted: "
+                                    + String.join(", ", marked).replaceAll("\\p{C}", "?")
+                                    + ". Add it at every start, or call removeInterceptor with any id if a map should have none"));
         }
         return findings;
     }

@@ -38,7 +38,8 @@ final class GrantReasons {
     GrantReasons(String map, RoleComment comment, Set<String> held, Set<String> partlyHeld) {
         this.map = map;
         WORDS.stream()
-                .filter(word -> comment.has(word, map) || (word.equals("SELECT") && comment.has(SELECT_OF_COLUMNS, map)))
+                .filter(word ->
+                        comment.has(word, map) || (word.equals("SELECT") && comment.has(SELECT_OF_COLUMNS, map)))
                 .filter(word -> partlyHeld.containsAll(privilegesOf(word)))
                 .forEach(reasons::add);
         Set<String> explained = privileges();
@@ -80,7 +81,11 @@ final class GrantReasons {
     private void take(String needsDelete, String... unwanted) {
         reasons.removeAll(List.of(unwanted));
         if (!privileges().contains(needsDelete)) {
-            reasons.removeAll(List.of("delete", "DELETE"));
+            reasons.remove("delete");
+        }
+        // A right brings its own DELETE, which must not outlast it.
+        if (!reasons.contains(needsDelete)) {
+            reasons.remove("DELETE");
         }
     }
 

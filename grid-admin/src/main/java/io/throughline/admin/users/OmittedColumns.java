@@ -22,7 +22,8 @@ record OmittedColumns(Connection connection, UserRoles roles, String shard) {
     record Reach(GridMapConfig map, String user, boolean ours, String columns) {
 
         String describe() {
-            return TableShape.quoted(user) + " can read or change in SQL what map '" + map.name() + "' omits: " + columns
+            return TableShape.quoted(user) + " can read or change in SQL what map '" + map.name() + "' omits: "
+                    + columns
                     + (ours
                             ? ". Run './grid users setup' once all members and resilient clients have this release. If that does not"
                                     + " help, the role owns the table, or has its privilege through PUBLIC, a group or another role's grant"

@@ -1,6 +1,5 @@
 package io.throughline.admin.users;
 
-import java.util.stream.Stream;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UserTableConfig;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Plans the grants on one map's table. It looks at the grants to the role itself, because those of other roles may go away.

@@ -1,7 +1,5 @@
 package io.throughline.admin.users;
 
-import java.util.Optional;
-import java.util.HashSet;
 import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
@@ -12,17 +10,18 @@ import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserGroup;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.grants.GrantsQuery;
-import io.throughline.mapstore.grants.MapColumns;
 import io.throughline.mapstore.schema.UserTables;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
 package io.throughline.admin.users;
 
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.admin.setup.RefusedPassword;
 import io.throughline.admin.setup.ServerChange;
 import io.throughline.admin.setup.ServerPreparation;
@@ -8,6 +7,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;

@@ -3,7 +3,6 @@ package io.throughline.admin.users;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.Right;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

@@ -197,7 +197,11 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes, Li
                     row.getBoolean(9),
                     row.getInt(10),
                     row.getBoolean(11),
-                    new BaseType(row.getString(12), (asText ? "_" : "") + row.getString(13), row.getBoolean(14), row.getBoolean(15)));
+                    new BaseType(
+                            row.getString(12),
+                            (asText ? "_" : "") + row.getString(13),
+                            row.getBoolean(14),
+                            row.getBoolean(15)));
         });
     }
 

@@ -67,7 +67,8 @@ public record ComparisonSql(Comparison comparison) implements JsonFilter {
         String one = "?::text::" + type;
         return switch (comparison.operator()) {
             case IN, LISTED ->
-                Sql.of(value + operator("=") + "ANY (" + list + ")").withArray("text", arguments.toArray(String[]::new));
+                Sql.of(value + operator("=") + "ANY (" + list + ")")
+                        .withArray("text", arguments.toArray(String[]::new));
             case LESS -> Sql.of(value + operator("<") + one).with(arguments.get(0));
             case AT_MOST -> Sql.of(value + operator("<=") + one).with(arguments.get(0));
             case GREATER -> Sql.of(value + operator(">") + one).with(arguments.get(0));

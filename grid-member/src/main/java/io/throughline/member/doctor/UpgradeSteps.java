@@ -101,6 +101,7 @@ final class UpgradeSteps {
                     "throughline.yaml lacks this key, so a secure grid verifies the PostgreSQL servers beyond loopback. Name their authority"
                             + " in connections.root-certificate, or add 'tls: prefer' to keep the unverified connections");
         }
+        ClearStep.of(grid).ifPresent(text -> add("clear", text));
         Set<String> stated = GridConfigReader.readKeys(grid.file());
         if (!stated.contains("undeclared-maps")) {
             add(

@@ -11,7 +11,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "setup",
-        description = {"Creates or repairs the users' groups and their grants.", "It also takes the columns that maps omit from the users that 'users add' has made.", "You can run it again at any time."},
+        description = {
+            "Creates or repairs the users' groups and their grants.",
+            "It also takes the columns that maps omit from the users that 'users add' has made.",
+            "You can run it again at any time."
+        },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footerHeading = "%nExamples:%n",

@@ -45,6 +45,14 @@ class UpgradeStepsTest {
     }
 
     @Test
+    void the_refusal_of_clear_is_named_for_your_own_table() throws IOException {
+        String table = "maps: {customers: {table: customers, value-format: json}}\n";
+
+        assertThat(steps(table, OLD)).contains("clear");
+        assertThat(steps(table, NEW)).doesNotContain("clear");
+    }
+
+    @Test
     void a_file_that_states_everything_needs_no_step() throws IOException {
         assertThat(steps("""
                 undeclared-maps: refuse

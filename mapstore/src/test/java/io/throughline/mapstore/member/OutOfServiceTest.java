@@ -5,13 +5,13 @@ import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.query.Predicates;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicates;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.mapstore.LoadProgress;
@@ -140,7 +140,8 @@ class OutOfServiceTest {
             refusesEveryCall(caller, "absent", 1, "has no table shop.absent");
             refusesEveryCall(caller, "keyless", 1, "has no primary key");
             refusesEveryCall(caller, "watched", 1, "GRANT TRIGGER ON shop.watched");
-            assertThatThrownBy(() -> caller.getMap("keyless").removeAll(Predicates.alwaysTrue())).hasMessageContaining(CODE);
+            assertThatThrownBy(() -> caller.getMap("keyless").removeAll(Predicates.alwaysTrue()))
+                    .hasMessageContaining(CODE);
             assertThatThrownBy(() -> caller.getMap("keyless").loadAll(true)).hasMessageContaining(CODE);
         }
         client.getMap("good").set(1L, VALUE);

@@ -1,7 +1,5 @@
 package io.throughline.torture.history;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * What the interceptor of {@link MapName#MASKED} does to a value. A value that it has missed or has seen twice, in either direction, becomes
  * a text that no client wrote. Stateless.

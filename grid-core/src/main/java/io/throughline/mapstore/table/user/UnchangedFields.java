@@ -40,7 +40,8 @@ final class UnchangedFields {
 
     /** Returns the condition that the row already has what a JSON text would write. It reads no column that the map omits. */
     static String holds(TableShape shape, String json) {
-        return "EXISTS (SELECT FROM (SELECT " + UserLayout.fieldsOf(shape.name(), json) + " AS fields, ARRAY(SELECT json_object_keys("
+        return "EXISTS (SELECT FROM (SELECT " + UserLayout.fieldsOf(shape.name(), json)
+                + " AS fields, ARRAY(SELECT json_object_keys("
                 + json + "::json)) AS names OFFSET 0) AS source WHERE true"
                 + shape.columns().stream()
                         .filter(Column::writable)

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.events;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.serialization.DataSerializerHook;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -14,6 +13,7 @@ import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
 import io.throughline.mapstore.hazelcast.access.NoticeMessage;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.MapListeners;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.store.GridMapStore;

@@ -1,35 +1,29 @@
 package io.throughline.mapstore.feature.interceptors;
 
-import java.util.UUID;
-import io.throughline.mapstore.common.Deadline;
-import io.throughline.mapstore.RefusedException;
-import io.throughline.mapstore.ErrorCode;
-import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.core.DistributedObject;
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.ReadOnly;
+import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.InterceptorRegistry;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.routing.Placement;
-import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.store.Feature;
-import io.throughline.mapstore.store.MapFeature;
-import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
-import io.throughline.mapstore.table.RowAddress;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Marks a map on its shards while it has interceptors, because a resilient client must learn of them when no member answers. A mark
@@ -148,7 +142,8 @@ public final class InterceptedMaps implements Feature {
             return core.refusals()
                     .answer(new RefusedException(
                             ErrorCode.MAP_OUT_OF_SERVICE,
-                            "map '" + map + "' lacks the interceptor that its rows were written with, because Hazelcast forgets"
+                            "map '" + map
+                                    + "' lacks the interceptor that its rows were written with, because Hazelcast forgets"
                                     + " interceptors at destroy and when all members restart. Nothing was read or stored. Add it"
                                     + " again with addInterceptor. If the map should have none, call removeInterceptor with any id"
                                     + " (docs/guides/interceptors.md).",

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.interceptors;
 
-import io.throughline.mapstore.shard.Backoff;
-import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardErrands;
 import io.throughline.mapstore.shard.ShardPool;
@@ -49,7 +49,8 @@ final class ShardMarks implements MemberShard.Task {
             } catch (SQLException failure) {
                 if (patience.hasPassed()) {
                     throw new StartRefusedException(
-                            name() + ": " + InterceptorMarks.TABLE + " cannot be read, so the maps with interceptors are unknown: "
+                            name() + ": " + InterceptorMarks.TABLE
+                                    + " cannot be read, so the maps with interceptors are unknown: "
                                     + failure.getMessage() + ". Start the member again when the shard answers.",
                             failure);
                 }

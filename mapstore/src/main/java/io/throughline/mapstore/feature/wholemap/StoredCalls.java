@@ -196,7 +196,8 @@ public final class StoredCalls implements Feature {
             Table table = tableOf(config.map(name).orElseThrow());
             throw answer.apply(new RefusedException(
                     ErrorCode.WHOLE_MAP_REFUSED,
-                    "map '" + name + "' takes no clear, because that would delete the rows of your own table " + table.name()
+                    "map '" + name + "' takes no clear, because that would delete the rows of your own table "
+                            + table.name()
                             + ". Nothing was changed. To empty the cache, call evictAll. To delete rows, use SQL, or removeAll with"
                             + " a predicate.",
                     null));

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.wholemap;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.namespace.impl.NodeEngineThreadLocalContext;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
@@ -17,6 +16,7 @@ import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.index.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.correction.record.LargeIntegers;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.Comparison;
 import io.throughline.mapstore.row.Key;

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.internal.locksupport.LockWaitNotifyKey;
 import com.hazelcast.internal.serialization.Data;
@@ -16,6 +15,7 @@ import com.hazelcast.spi.impl.operationservice.BlockingOperation;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
 import com.hazelcast.spi.impl.operationservice.WaitNotifyKey;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.throughline.mapstore.hazelcast.node.RawEntries;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.EntryProcessor;
@@ -28,6 +27,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -832,7 +832,9 @@ class UserTableTest {
 
         assertThatThrownBy(() -> pages.removeAll(Predicates.equal("amount", 0))).hasMessageContainingAll(naming);
         assertThat(pages.size()).isEqualTo(101);
-        assertThatThrownBy(() -> pages.removeAll(Predicates.alwaysTrue())).hasMessageContainingAll(naming).hasMessageNotContaining("Repeat");
+        assertThatThrownBy(() -> pages.removeAll(Predicates.alwaysTrue()))
+                .hasMessageContainingAll(naming)
+                .hasMessageNotContaining("Repeat");
         assertThat(pages.size()).isEqualTo(1);
     }
 

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.GetAllOperation;
 import com.hazelcast.spi.impl.operationservice.OperationService;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
@@ -27,6 +26,7 @@ import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.hazelcast.shared.OwnEviction;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;

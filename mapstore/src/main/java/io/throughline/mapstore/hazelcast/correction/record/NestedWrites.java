@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
@@ -12,6 +11,7 @@ import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.internal.CodedMessage;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.TriggerLoadIfNeededOperation;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
@@ -10,6 +9,7 @@ import com.hazelcast.map.impl.tx.TxnRollbackOperation;
 import com.hazelcast.map.impl.tx.TxnUnlockOperation;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
 import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
+import io.throughline.mapstore.hazelcast.shared.MissingInterceptors;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,7 @@ final class ServiceCheck {
      * @param hazelcasts the operation's own first step
      */
     static @Nullable Step<?> refusal(Step<?> hazelcasts, State state) {
-        RuntimeException outage = usesEntries(hazelcasts, state.getOperation())
-                ? outage(hazelcasts, state)
-                : null;
+        RuntimeException outage = usesEntries(hazelcasts, state.getOperation()) ? outage(hazelcasts, state) : null;
         return outage == null
                 ? null
                 : RoutedStep.step(
