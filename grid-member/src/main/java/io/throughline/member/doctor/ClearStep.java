@@ -17,7 +17,8 @@ final class ClearStep {
                 .collect(Collectors.joining(", "));
         return maps.isEmpty()
                 ? Optional.empty()
-                : Optional.of("clear is refused for the maps on your own tables: " + maps
-                        + ". If programs call it, let them call evictAll to empty the cache, or removeAll to delete rows");
+                : Optional.of(
+                        "clear is refused for the maps on your own tables: " + maps
+                                + ". If programs call it, let them call evictAll to empty the cache, or removeAll to delete rows");
     }
 }
