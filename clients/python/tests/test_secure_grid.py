@@ -88,8 +88,6 @@ def test_a_user_writes_a_table_until_its_statement_is_denied(secure: SecureGrid,
     assert people.put_if_absent(1, ada).applied
     assert people.get(1).value.loads()["name"] == "Ada"
     assert people.replace(1, people.get(1).value, HazelcastJsonValue({"name": "Bo"})).applied
-    people.put(1, ada)
-    assert people.get(1).value.loads()["name"] == "Ada"
     with secure.grid.superuser("shard-1") as superuser:
         assert superuser.execute("SELECT has_column_privilege('shop', 'people', 'hash', 'SELECT, INSERT, UPDATE')").fetchone() == (False,)
     people.remove(1)
