@@ -305,7 +305,7 @@ services:
   # http://127.0.0.1:8080 (docs/operations/monitoring.md#management-center). It keeps its settings and its history in /data.
   management-center:
     <<: *service
-    image: ${MANAGEMENT_CENTER_IMAGE:-hazelcast/management-center:5.11.0}
+    image: ${MANAGEMENT_CENTER_IMAGE:-hazelcast/management-center:5.12.1}
     # It writes where it is installed, and runs a library that it unpacks in /tmp.
     read_only: false
     tmpfs: ["/tmp:exec"]

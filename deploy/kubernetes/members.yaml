@@ -101,11 +101,10 @@ spec:
             - tini
             - -s
             - --
-            - java
+            # This is java with G1, unless you name another collector.
+            - run-java
             # Of the memory below; ./grid size says how much heap the cache needs. The rest: threads, buffers, classes.
             - -XX:MaxRAMPercentage=60
-            # This selects G1. A small pod would get the serial collector, whose pauses can get a member expelled.
-            - -XX:+AlwaysActAsServerClassMachine
             - -XX:+ExitOnOutOfMemoryError
             - -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
             - --sun-misc-unsafe-memory-access=allow

@@ -268,7 +268,7 @@ def test_the_policy_for_scaling_reads_the_members_configuration() -> None:
 
 
 def test_a_member_runs_under_an_init_process_so_that_its_watchdog_can_kill_it() -> None:
-    assert POD["containers"][0]["command"][:4] == ["tini", "-s", "--", "java"]
+    assert POD["containers"][0]["command"][:4] == ["tini", "-s", "--", "run-java"]
 
 
 def pod_selectors() -> Iterator[dict[str, str]]:

@@ -41,7 +41,7 @@ USER 904:904
 FROM java AS member
 # The command line comes too. One COPY stores the libraries that both use only once.
 COPY --from=jars /jars/bench/target /jars/grid-member/target /opt/throughline/
-COPY docker/grid/run-member docker/grid/run-certificates docker/grid/run-users /usr/local/bin/
+COPY docker/grid/run-java docker/grid/run-member docker/grid/run-certificates docker/grid/run-users /usr/local/bin/
 # The member must not be process 1, which its watchdog could not kill. With -s, tini also works under another init process.
 ENTRYPOINT ["tini", "-s", "--", "run-member"]
 
