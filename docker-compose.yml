@@ -188,6 +188,8 @@ services:
     environment:
       JAVA_OPTIONS: ${MEMBER_JAVA_OPTIONS:--Xms256m -Xmx512m -XX:+UseSerialGC}
       THROUGHLINE_EXPECTED_MEMBERS: "3"
+      # Where the ports are published without a login. A member refuses to start unless that is loopback.
+      OPEN_ADDRESS: ${BIND_ADDRESS:-127.0.0.1}
     networks:
       shards: {}
       # By this name members find each other, and clients and Prometheus find them: in this network only.

@@ -68,6 +68,8 @@ services:
 
   # The health check stays as it is, because readiness needs neither TLS nor a login.
   member:
+    environment:
+      OPEN_ADDRESS: ""
     volumes:
       - *settings
       - tls-members:/etc/throughline/tls:ro,nocopy

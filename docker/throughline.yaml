@@ -2,6 +2,9 @@
 
 # throughline.yaml for docker-compose.yml. Every key with its bounds and reasons: docs/reference/configuration.md.
 
+# The grid has neither logins nor TLS, so Compose publishes its ports only on loopback. docker/secure.yml adds both.
+security: {mode: off}
+
 # The size that the grid is meant to have. Starting more with --scale needs no change here, but a majority of this many
 # must be heard: for a grid of five, say five.
 members: 3

@@ -11,8 +11,8 @@ hazelcast:
       port: 5701
     # Without this, a member that was killed could not take its port back for a minute.
     reuse-address: true
-    # Loopback only, but for grid-member's --address, the pod's own (members.yaml). Who can reach a member can read and write
-    # everything.
+    # Loopback only, but for grid-member's --address, the pod's own (members.yaml). Unless the grid is secure, whoever reaches a
+    # member can do anything.
     interfaces:
       enabled: true
       interfaces:

@@ -1,4 +1,5 @@
-# kubectl apply -k deploy/kubernetes, after what docs/operations/kubernetes.md asks for: the operator, two secrets, the members' image.
+# A secure grid. Install the operator, push the members' image and create the secrets (docs/operations/kubernetes.md), and then run:
+#   kubectl apply -k deploy/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: throughline
@@ -10,12 +11,18 @@ resources:
   - services.yaml
   - update-policy.yaml
   - members.yaml
+  - admin.yaml
+  # With cert-manager:
+  # - cert-manager.yaml
+  # With the Prometheus Operator:
+  # - pod-monitor.yaml
 # There are no backups until you name a bucket in backups/bucket.yaml, and enable these lines:
 # components:
 #   - backups
 configMapGenerator:
-  # Named after its content: another content replaces the members one by one.
+  # The name stays the same, so a new security mode reaches the running members, and a change restarts none of them.
   - name: throughline-config
+    options: {disableNameSuffixHash: true}
     files:
       - hazelcast.yaml
       - throughline.yaml

@@ -25,7 +25,8 @@ spec:
     metadata:
       labels: *labels
       annotations:
-        prometheus.io/scrape: "true"
+        # Annotations cannot give Prometheus a login. See pod-monitor.yaml.
+        prometheus.io/scrape: "false"
         prometheus.io/port: "9701"
         prometheus.io/path: /metrics
     spec:
@@ -78,6 +79,10 @@ spec:
               drop:
                 - ALL
           volumeMounts:
+            - &shards-authority
+              name: shards-authority
+              mountPath: /run/secrets/throughline/shards
+              readOnly: true
             - &config
               name: config
               mountPath: /etc/throughline
@@ -139,7 +144,7 @@ spec:
               value: "9701"
             - name: THROUGHLINE_LOG_FORMAT
               value: json
-          # A first start waits for the databases.
+          # A first start waits for the databases. Liveness and readiness need neither TLS nor a login.
           startupProbe:
             httpGet:
               path: /health/live
@@ -163,10 +168,29 @@ spec:
           resources: *resources
           securityContext: *no-rights
           volumeMounts:
+            - *shards-authority
+            # The secret is mounted as a folder. With subPath, a renewed certificate would never reach a running member.
+            - name: tls
+              mountPath: /run/secrets/throughline/tls
+              readOnly: true
             - *config
             - *member-password
             - *tmp
       volumes:
+        # The secret also has the authority's key, which only the operator needs.
+        - name: shards-authority
+          secret:
+            secretName: throughline-shards-ca
+            items:
+              - {key: ca.crt, path: ca.crt}
+        - name: tls
+          secret:
+            secretName: throughline-tls
+            defaultMode: 0440
+            items:
+              - {key: ca.crt, path: ca.crt}
+              - {key: tls.crt, path: tls.crt}
+              - {key: tls.key, path: tls.key}
         - name: config
           configMap:
             name: throughline-config

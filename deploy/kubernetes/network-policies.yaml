@@ -1,5 +1,5 @@
-# Without ../kubernetes-secure there is neither TLS nor a login: who reaches a member reads and writes everything. So nobody does
-# who isn't named here. Policies need a network plugin that enforces them.
+# Only the pods that are named here reach the grid. With ../kubernetes-open, nothing else protects it.
+# Policies need a network plugin that enforces them.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

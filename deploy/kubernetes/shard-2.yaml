@@ -31,6 +31,9 @@ spec:
       # WAL for a standby that stays away must not fill the disk. One that has missed more can't follow any more, and is made
       # anew by hand: kubectl cnpg destroy (docs/operations/postgresql.md#replacing-a-server).
       max_slot_wal_keep_size: 6GB
+  certificates:
+    # The operator signs this shard's certificate with the authority that all shards share, which outlives a restore.
+    serverCASecret: throughline-shards-ca
   bootstrap:
     initdb:
       database: throughline
@@ -51,6 +54,14 @@ spec:
           - pg_read_all_stats
         passwordSecret:
           name: throughline-member
+      # The pod of admin.yaml manages the users with this role. It is a superuser, because a managed role cannot be given ADMIN OPTION.
+      # The groups and users are not managed roles, because the operator would undo the memberships that the command users grants.
+      - name: user_manager
+        ensure: present
+        login: true
+        superuser: true
+        passwordSecret:
+          name: user-manager
   storage:
     size: 20Gi
   walStorage:

@@ -1,4 +1,4 @@
-"""The manifests of this folder and of ../kubernetes-secure, checked without a cluster."""
+"""The manifests of this folder and of ../kubernetes-open, checked without a cluster."""
 
 import json
 import os
@@ -41,24 +41,25 @@ MIGRATE = POD["initContainers"][0]
 SETTINGS = documents("throughline.yaml")[0]
 HAZELCAST = documents("hazelcast.yaml")[0]["hazelcast"]
 SERVICE = MEMBERS["spec"]["serviceName"]
+ADMIN_POD = MANIFESTS["Deployment/admin"]["spec"]["template"]["spec"]
 
-OVERLAY = "../kubernetes-secure/"
-OPTIONAL = ["cert-manager.yaml", "pod-monitor.yaml"]
-SECURE_KUSTOMIZATION = documents(OVERLAY + "kustomization.yaml")[0]
-SECURE_SETTINGS = documents(OVERLAY + "throughline.yaml")[0]
-# What the overlay changes, and what it adds.
-SECURE = {
+OPTIONAL_FILES = ["cert-manager.yaml", "pod-monitor.yaml"]
+OPTIONAL = {
+    f"{document['kind']}/{document['metadata']['name']}": document for file in OPTIONAL_FILES for document in documents(file)
+}
+
+OVERLAY = "../kubernetes-open/"
+OPEN_KUSTOMIZATION = documents(OVERLAY + "kustomization.yaml")[0]
+OPEN_SETTINGS = documents(OVERLAY + "throughline.yaml")[0]
+OPEN_PATCHES = [patch for patch in OPEN_KUSTOMIZATION["patches"] if "path" in patch]
+# What the overlay changes.
+OPEN = {
     name: jsonpatch.apply_patch(json.loads(json.dumps(manifest)), documents(OVERLAY + patch["path"])[0])
-    for patch in SECURE_KUSTOMIZATION["patches"]
+    for patch in OPEN_PATCHES
     for name, manifest in MANIFESTS.items()
     if patch["target"] == {"kind": manifest["kind"]}
-} | {
-    f"{document['kind']}/{document['metadata']['name']}": document
-    for file in SECURE_KUSTOMIZATION["resources"][1:] + OPTIONAL
-    for document in documents(OVERLAY + file)
 }
-SECURE_POD = SECURE["StatefulSet/member"]["spec"]["template"]["spec"]
-ADMIN_POD = SECURE["Deployment/admin"]["spec"]["template"]["spec"]
+OPEN_POD = OPEN["StatefulSet/member"]["spec"]["template"]["spec"]
 
 COMPONENT = documents("backups/kustomization.yaml")[0]
 BACKUPS = {
@@ -103,7 +104,7 @@ if os.environ.get("CNPG_CRD"):
 
     @pytest.mark.parametrize("name", [*CLUSTERS, *BACKUPS])
     def test_it_is_what_cloudnativepg_expects(name: str) -> None:
-        forms = [BACKUPS[name]] if name in BACKUPS else [CLUSTERS[name], SECURE[name], archiving(name), restored(name)]
+        forms = [BACKUPS[name]] if name in BACKUPS else [CLUSTERS[name], OPEN[name], archiving(name), restored(name)]
 
         for manifest in forms:
             jsonschema.Draft7Validator(closed(SCHEMAS[manifest["kind"]]["properties"]["spec"])).validate(manifest["spec"])
@@ -149,7 +150,7 @@ def test_the_shards_differ_in_their_name_only() -> None:
 
 
 def test_every_file_of_this_folder_is_in_use() -> None:
-    used = {"kustomization.yaml", *KUSTOMIZATION["resources"], *KUSTOMIZATION["configMapGenerator"][0]["files"]}
+    used = {"kustomization.yaml", *KUSTOMIZATION["resources"], *KUSTOMIZATION["configMapGenerator"][0]["files"], *OPTIONAL_FILES}
 
     assert used == {file.name for file in HERE.glob("*.yaml")}
 
@@ -169,7 +170,7 @@ def test_throughline_yaml_fits_its_schema() -> None:
     schema = json.loads((PROJECT / "config" / "throughline.schema.json").read_text())
 
     jsonschema.validate(SETTINGS, schema)
-    jsonschema.validate(SECURE_SETTINGS, schema)
+    jsonschema.validate(OPEN_SETTINGS | {"security": {"mode": "off"}}, schema)  # PyYAML reads off as false.
 
 
 def test_throughline_yaml_names_the_clusters() -> None:
@@ -213,7 +214,7 @@ def test_the_owners_password_is_where_tables_are_made_and_nowhere_else() -> None
 
 
 def test_no_secret_is_included() -> None:
-    assert not [name for name in MANIFESTS if name.startswith("Secret/")]
+    assert not [name for name in MANIFESTS | OPTIONAL if name.startswith("Secret/")]
 
 
 def test_there_are_as_many_members_as_throughline_yaml_says() -> None:
@@ -301,22 +302,35 @@ def test_every_service_leads_to_a_port_of_the_member() -> None:
 
 
 @pytest.mark.parametrize("version", KUBERNETES)
-@pytest.mark.parametrize("name", ["StatefulSet/member", "Deployment/admin", "NetworkPolicy/from-admin"])
-def test_the_overlay_is_what_kubernetes_expects(name: str, version: str) -> None:
-    kubernetes_validate.validate(SECURE[name], version, strict=True)
+def test_the_overlay_is_what_kubernetes_expects(version: str) -> None:
+    kubernetes_validate.validate(OPEN["StatefulSet/member"], version, strict=True)
 
 
 def test_every_file_of_the_overlay_is_in_use() -> None:
-    patches = [patch["path"] for patch in SECURE_KUSTOMIZATION["patches"]]
-    used = {"kustomization.yaml", "throughline.yaml", *SECURE_KUSTOMIZATION["resources"][1:], *patches, *OPTIONAL}
+    used = {"kustomization.yaml", "throughline.yaml", *(patch["path"] for patch in OPEN_PATCHES)}
 
     assert used == {file.name for file in (HERE / OVERLAY).iterdir()}
-    assert not [name for name in SECURE if name.startswith("Secret/")]
 
 
-def test_the_overlays_settings_only_add_security() -> None:
-    assert SECURE_SETTINGS == SETTINGS | {"security": SECURE_SETTINGS["security"]}
-    assert SECURE_SETTINGS["security"]["mode"] == "require"
+def test_the_grid_is_secure_and_the_overlays_settings_only_take_that_away() -> None:
+    unverified = {key: value for key, value in SETTINGS["connections"].items() if key not in ("tls", "root-certificate")}
+
+    assert SETTINGS["security"]["mode"] == "require"
+    assert OPEN_SETTINGS == SETTINGS | {"security": yaml.safe_load("mode: off"), "connections": unverified}
+
+
+def test_an_open_grid_needs_only_the_passwords_of_its_two_roles() -> None:
+    deleted = [yaml.safe_load(patch["patch"]) for patch in OPEN_KUSTOMIZATION["patches"] if "patch" in patch]
+    volumes = {volume["name"] for volume in OPEN_POD["volumes"]}
+    mounts = {mount["name"] for container in OPEN_POD["initContainers"] + OPEN_POD["containers"] for mount in container["volumeMounts"]}
+
+    assert [(each["kind"], each["metadata"]["name"]) for each in deleted] == [
+        (each["kind"], each["metadata"]["name"]) for each in documents("admin.yaml")
+    ]
+    assert volumes == mounts == {"config", "member-password", "owner-password", "tmp"}
+    for name in CLUSTERS:
+        assert "certificates" not in OPEN[name]["spec"]
+        assert [role["name"] for role in OPEN[name]["spec"]["managed"]["roles"]] == ["throughline"]
 
 
 def secret_files(pod: dict[str, Any]) -> dict[str, tuple[str, str]]:
@@ -332,59 +346,70 @@ def secret_files(pod: dict[str, Any]) -> dict[str, tuple[str, str]]:
     return files
 
 
-def test_a_secure_member_has_its_certificate_and_its_password_and_no_other_secret() -> None:
-    tls = SECURE_SETTINGS["security"]["tls"]
-    secret = SECURE["Certificate/throughline-member"]["spec"]["secretName"]
+def test_a_member_has_its_certificates_and_its_password_and_no_other_secret() -> None:
+    tls = SETTINGS["security"]["tls"]
+    secret = OPTIONAL["Certificate/throughline-member"]["spec"]["secretName"]
 
-    assert secret_files(SECURE_POD) == secret_files(POD) | {
+    assert secret_files(POD) == {
+        SETTINGS["database"]["password-file"]: ("throughline-member", "password"),
+        SETTINGS["connections"]["root-certificate"]: ("throughline-shards-ca", "ca.crt"),
         tls["authority"]: (secret, "ca.crt"),
         tls["certificate"]: (secret, "tls.crt"),
         tls["key"]: (secret, "tls.key"),
     }
 
 
-def test_a_renewed_certificate_and_a_new_mode_reach_running_members() -> None:
-    generator = SECURE_KUSTOMIZATION["configMapGenerator"][0]
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_every_container_verifies_a_shard_by_the_authority_that_signs_its_certificate(name: str) -> None:
+    authority = (CLUSTERS[name]["spec"]["certificates"]["serverCASecret"], "ca.crt")
 
-    assert not [mount for mount in SECURE_POD["containers"][0]["volumeMounts"] if "subPath" in mount]
-    assert generator["name"] == KUSTOMIZATION["configMapGenerator"][0]["name"]
-    assert generator["options"]["disableNameSuffixHash"]
+    assert SETTINGS["connections"]["tls"] == "verify-full"
+    assert restored(name)["spec"]["certificates"] == CLUSTERS[name]["spec"]["certificates"]
+    for pod in POD, ADMIN_POD:
+        for container in pod["initContainers"] + pod["containers"]:
+            assert secret_files(pod | {"containers": [container]})[SETTINGS["connections"]["root-certificate"]] == authority
+
+
+def test_a_renewed_certificate_and_a_new_mode_reach_running_members() -> None:
+    assert not [mount for mount in MEMBER["volumeMounts"] if "subPath" in mount]
+    assert KUSTOMIZATION["configMapGenerator"][0]["options"]["disableNameSuffixHash"]
 
 
 @pytest.mark.parametrize("probe", ["startupProbe", "livenessProbe", "readinessProbe"])
 def test_a_probe_asks_only_for_what_needs_no_login(probe: str) -> None:
     open_pages = [{"path": path, "port": "health"} for path in ("/health/live", "/health/ready")]
 
-    assert SECURE_POD["containers"][0][probe]["httpGet"] in open_pages
+    assert MEMBER[probe]["httpGet"] in open_pages
 
 
 def test_the_admin_pod_has_what_its_commands_read_and_no_key() -> None:
     files = secret_files(ADMIN_POD)
     variables = {variable["name"]: variable["value"] for variable in ADMIN_POD["initContainers"][0]["env"]}
-    members = SECURE_SETTINGS["database"]["password-file"]
+    members = SETTINGS["database"]["password-file"]
+    authorities = SETTINGS["security"]["tls"]["authority"], SETTINGS["connections"]["root-certificate"]
     script = (PROJECT / "docker" / "grid" / "run-users").read_text()
     page = (PROJECT / "docs" / "operations" / "kubernetes.md").read_text()
 
-    assert set(files) == {members, SECURE_SETTINGS["security"]["tls"]["authority"], *variables.values()}
+    assert set(files) == {members, *authorities, *variables.values()}
     assert variables["ADMIN_PASSWORD_FILE"] == str(Path(members).with_name("throughline_admin.password"))
     assert all(f"${name}" in script for name in variables)
     assert all(f"`{secret}`" in page for secret, _ in files.values())
     for name in CLUSTERS:
-        manager = SECURE[name]["spec"]["managed"]["roles"][-1]
+        manager = CLUSTERS[name]["spec"]["managed"]["roles"][-1]
         assert f"--postgres-user {manager['name']} " in script
         assert files[variables["MANAGER_PASSWORD_FILE"]] == (manager["passwordSecret"]["name"], "password")
 
 
 def test_the_admin_pod_is_let_in_but_not_taken_for_a_member() -> None:
-    labels = SECURE["Deployment/admin"]["spec"]["template"]["metadata"]["labels"]
+    labels = MANIFESTS["Deployment/admin"]["spec"]["template"]["metadata"]["labels"]
 
-    assert SECURE["NetworkPolicy/from-admin"]["spec"]["ingress"][0]["from"] == [{"podSelector": {"matchLabels": labels}}]
+    assert MANIFESTS["NetworkPolicy/from-admin"]["spec"]["ingress"][0]["from"] == [{"podSelector": {"matchLabels": labels}}]
     assert not any(selector.items() <= labels.items() for selector in pod_selectors())
 
 
 def test_the_certificate_serves_members_in_both_directions_and_prometheus_checks_it() -> None:
-    certificate = SECURE["Certificate/throughline-member"]["spec"]
-    monitor = SECURE["PodMonitor/members"]["spec"]
+    certificate = OPTIONAL["Certificate/throughline-member"]["spec"]
+    monitor = OPTIONAL["PodMonitor/members"]["spec"]
     endpoint = monitor["podMetricsEndpoints"][0]
 
     assert {"server auth", "client auth"} <= set(certificate["usages"])
@@ -442,11 +467,11 @@ def test_members_and_the_admin_pod_reach_the_metrics_with_the_last_backup() -> N
 
     assert [{"podSelector": shards["podSelector"]}] in [rule["to"] for rule in members["egress"] if metrics in rule["ports"]]
     assert [{"podSelector": members["podSelector"]}] in [rule["from"] for rule in shards["ingress"] if metrics in rule["ports"]]
-    assert metrics in SECURE["NetworkPolicy/from-admin"]["spec"]["ingress"][0]["ports"]
+    assert metrics in MANIFESTS["NetworkPolicy/from-admin"]["spec"]["ingress"][0]["ports"]
 
 
 def test_no_policy_keeps_a_shard_from_its_bucket() -> None:
-    policies = [manifest["spec"] for name, manifest in (MANIFESTS | SECURE).items() if name.startswith("NetworkPolicy/")]
+    policies = [manifest["spec"] for name, manifest in MANIFESTS.items() if name.startswith("NetworkPolicy/")]
 
     assert [policy["podSelector"] for policy in policies if "Egress" in policy["policyTypes"]] == [MEMBERS["spec"]["selector"]]
 

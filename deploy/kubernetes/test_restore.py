@@ -33,7 +33,8 @@ case "$*" in
   *pg_ls_archive_statusdir*) echo 0 ;;
   *pg_read_file*) echo "$REACHES_END" ;;
   *pg_current_wal_lsn*) echo 0/7000100 ;;
-  *--dry-run*) sed -n 's/.*serverName, value: "\(.*\)"}/serverName: \1/p' backups/kustomization.yaml ;;
+  *--dry-run*) sed -n 's/.*serverName, value: "\(.*\)"}/serverName: \1/p' backups/kustomization.yaml; echo "$ROLES" ;;
+  *deployment/admin*) echo "$ADMIN" ;;
   *" logs "*) echo "$LOG" ;;
 esac
 """
@@ -119,6 +120,12 @@ def test_a_recovery_that_ends_before_the_former_primary_did_starts_no_member(sha
 def test_counters_wait_only_if_writes_were_undone(shards: LostShards, moment: str, went_back: str) -> None:
     assert shards.restore(moment, answers=1, REACHES_END="t").returncode == 0
     assert f"SET throughline.went_back = {went_back}; " in shards.calls()
+
+
+@pytest.mark.parametrize(("admin", "roles", "folder"), [("admin", "", "kubernetes"), ("", "user_manager", "kubernetes-open")])
+def test_a_restore_neither_opens_a_grid_nor_secures_one(shards: LostShards, admin: str, roles: str, folder: str) -> None:
+    assert f"Name deploy/{folder}." in shards.restore("latest", ADMIN=admin, ROLES=roles).stderr
+    assert not shards.members_were_stopped()
 
 
 def test_the_preparation_is_that_of_grid_restore() -> None:

@@ -1,6 +1,13 @@
 # yaml-language-server: $schema=../../config/throughline.schema.json
 # Every key with its bounds and reasons: docs/reference/configuration.md.
 
+security:
+  mode: require                   # an open grid that is running must begin with accept (docs/operations/kubernetes.md)
+  tls:
+    authority: /run/secrets/throughline/tls/ca.crt
+    certificate: /run/secrets/throughline/tls/tls.crt
+    key: /run/secrets/throughline/tls/tls.key
+
 members: 3
 
 database:
@@ -15,6 +22,8 @@ shards:
 
 connections:
   start-timeout: 5m               # everything is applied at once, and the databases take longer to come up
+  tls: verify-full
+  root-certificate: /run/secrets/throughline/shards/ca.crt
 
 write:
   timeout: 90s                    # Kubernetes takes up to 50 s to notice that a machine is gone; only then is a standby promoted

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../config/throughline.schema.json
 
-# throughline.yaml for docker/secure.yml. It is docker/throughline.yaml with the block security (docs/operations/security.md).
+# throughline.yaml for docker/secure.yml. It is docker/throughline.yaml with logins, rights and TLS (docs/operations/security.md).
 
 security:
   mode: require

@@ -34,7 +34,7 @@
         <include>clients/python/throughline/py.typed</include>
         <include>deploy/kubernetes/*.yaml</include>
         <include>deploy/kubernetes/backups/*</include>
-        <include>deploy/kubernetes-secure/*.yaml</include>
+        <include>deploy/kubernetes-open/*.yaml</include>
         <include>docker/throughline.yaml</include>
         <include>docker/secure/*.yaml</include>
         <include>bench/README.md</include>

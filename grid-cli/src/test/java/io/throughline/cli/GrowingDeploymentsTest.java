@@ -49,7 +49,7 @@ class GrowingDeploymentsTest {
 
     private enum Deployment {
         COMPOSE("containers.md", "docker/throughline.yaml", "docker/secure/throughline.yaml"),
-        KUBERNETES("kubernetes.md", "deploy/kubernetes/throughline.yaml", "deploy/kubernetes-secure/throughline.yaml");
+        KUBERNETES("kubernetes.md", "deploy/kubernetes-open/throughline.yaml", "deploy/kubernetes/throughline.yaml");
 
         private final String page;
         private final String plain;

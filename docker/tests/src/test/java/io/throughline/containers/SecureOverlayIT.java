@@ -1,5 +1,6 @@
 package io.throughline.containers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,7 +14,19 @@ class SecureOverlayIT {
     @Test
     void the_members_settings_only_add_security() throws IOException {
         assertThat(settings("docker/secure/throughline.yaml").replaceFirst("security:\n  mode: require\n( .*\n)*", ""))
-                .isEqualTo(settings("docker/throughline.yaml"));
+                .isEqualTo(settings("docker/throughline.yaml").replace("security: {mode: off}\n", ""));
+    }
+
+    @Test
+    void only_the_overlay_lets_a_member_be_published_beyond_loopback() throws Exception {
+        ProcessBuilder start = new ProcessBuilder("../grid/run-member").redirectErrorStream(true);
+        start.environment().put("OPEN_ADDRESS", "0.0.0.0");
+        Process member = start.start();
+
+        assertThat(member.getInputStream()).asString(UTF_8).contains("BIND_ADDRESS is 0.0.0.0", "docker/secure.yml");
+        assertThat(member.waitFor()).isEqualTo(78);
+        assertThat(settings("docker-compose.yml")).contains("OPEN_ADDRESS: ${BIND_ADDRESS:-127.0.0.1}\n");
+        assertThat(settings("docker/secure.yml")).contains("OPEN_ADDRESS: \"\"\n");
     }
 
     @Test

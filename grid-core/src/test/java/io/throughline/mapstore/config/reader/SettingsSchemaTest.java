@@ -48,7 +48,7 @@ class SettingsSchemaTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"config", "docker", "docker/secure", "deploy/kubernetes", "deploy/kubernetes-secure"})
+    @ValueSource(strings = {"config", "docker", "docker/secure", "deploy/kubernetes", "deploy/kubernetes-open"})
     void no_shipped_file_lets_management_center_write(String folder) {
         assertThat(Path.of("..", folder, "throughline.yaml"))
                 .content()

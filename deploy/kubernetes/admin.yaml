@@ -47,6 +47,7 @@ spec:
             # The command line looks for the administrator's password beside the members' password.
             - {name: passwords, mountPath: /run/secrets/throughline/member, readOnly: true}
             - {name: authority, mountPath: /run/secrets/throughline/tls, readOnly: true}
+            - {name: shards-authority, mountPath: /run/secrets/throughline/shards, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: admin
@@ -71,6 +72,11 @@ spec:
         - name: authority
           secret:
             secretName: throughline-tls
+            items:
+              - {key: ca.crt, path: ca.crt}
+        - name: shards-authority
+          secret:
+            secretName: throughline-shards-ca
             items:
               - {key: ca.crt, path: ca.crt}
         - name: tmp

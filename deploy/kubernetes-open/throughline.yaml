@@ -1,12 +1,7 @@
 # yaml-language-server: $schema=../../config/throughline.schema.json
-# This is ../kubernetes/throughline.yaml with the block security (docs/operations/security.md).
+# This is ../kubernetes/throughline.yaml without logins, rights and certificates.
 
-security:
-  mode: require                   # a grid that is already running must begin with accept (docs/operations/kubernetes.md)
-  tls:
-    authority: /run/secrets/throughline/tls/ca.crt
-    certificate: /run/secrets/throughline/tls/tls.crt
-    key: /run/secrets/throughline/tls/tls.key
+security: {mode: off}
 
 members: 3
 
