@@ -74,6 +74,7 @@ class ExistingServerTest {
                         "--members=127.0.0.1:" + port,
                         "--durability=provider",
                         "--password-file=" + server.passwordFile(),
+                        "--open",
                         "--apply")
                 .redirectErrorStream(true)
                 .start();

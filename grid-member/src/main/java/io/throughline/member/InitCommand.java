@@ -70,6 +70,9 @@ import picocli.CommandLine.Parameters;
             "again after each correction. Without --apply it changes nothing on the servers.",
             "It prints their SQL to standard output, and everything else to standard error.",
             "",
+            "A new grid is secure unless you give --open. It verifies servers beyond loopback,",
+            "unless the URL's sslmode asks for less.",
+            "",
             "The grid's schemas go into the database of the URL. A database that exists keeps",
             "its owner, its rights and its tables; one that is missing is created. With",
             "--database the grid lives in that one, and the URL's is only used to log in.",
@@ -81,16 +84,16 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "For an existing application that embeds its Hazelcast member:",
             "  grid-member init --drop-in --durability provider --apply \\",
-            "      --postgres 'postgresql://admin@db.example.com/shop?sslmode=require'",
+            "      --postgres 'postgresql://admin@db.example.com/shop?sslrootcert=system'",
             "",
             "A managed PostgreSQL, with a member on each of three machines:",
             "  grid-member init --config grid --durability provider --apply \\",
-            "      --postgres 'postgresql://admin@db.example.com/shop?sslmode=require' \\",
+            "      --postgres 'postgresql://admin@db.example.com/shop?sslrootcert=system' \\",
             "      --members 10.0.0.1:5701,10.0.0.2:5701,10.0.0.3:5701",
             "",
             "A primary and two standbys of your own:",
             "  grid-member init --config grid --apply --password-file postgres.password \\",
-            "      --shard 10.0.0.1:5432,10.0.0.2:5432,10.0.0.3:5432 \\",
+            "      --shard 'postgresql://10.0.0.1,10.0.0.2,10.0.0.3?sslrootcert=ca.pem' \\",
             "      --members 10.0.0.1:5701,10.0.0.2:5701,10.0.0.3:5701"
         })
 final class InitCommand implements Callable<Integer> {
@@ -148,8 +151,17 @@ final class InitCommand implements Callable<Integer> {
                     + " sales.orders. Repeat the option for further tables.")
     private List<String> tables = List.of();
 
-    @Option(names = "--secure", description = SecureFolder.HELP)
+    @Option(
+            names = "--secure",
+            description = "Require TLS and a login, also if the folder has an open grid. This is the default for a new"
+                    + " grid. It makes an administrator, and the certificates unless the folder tls has your own.")
     private boolean secure;
+
+    @Option(
+            names = "--open",
+            description = "Require neither TLS nor a login, so anyone who reaches a member can read and write"
+                    + " everything. You need the option only once.")
+    private boolean open;
 
     @Option(names = "--authority-key", paramLabel = "FILE", description = SecureFolder.KEY_HELP)
     private @Nullable Path authorityKey;
@@ -188,26 +200,31 @@ final class InitCommand implements Callable<Integer> {
             if (anyMap && dropIn) {
                 throw new MemberStartException(ExitCode.USAGE, MapChoice.NOT_BOTH);
             }
+            if (secure && open) {
+                throw new MemberStartException(ExitCode.USAGE, "--secure and --open contradict each other. Leave out one");
+            }
+            ConfigFolder folder = new ConfigFolder(config);
+            boolean existed = Files.exists(folder.throughlineYaml());
+            // Secure members cannot join open ones, so a grid that may be running is secured only on request.
+            secure |= !existed && !open;
             if (authorityKey != null && !secure) {
                 throw new MemberStartException(ExitCode.USAGE, "--authority-key needs --secure");
             }
-            ConfigFolder folder = new ConfigFolder(config);
             Durability chosen = durability == null ? null : read("--durability", durability, OptionValues::durability);
             List<PostgresUrl> urls = urls(overwrite || !Files.exists(folder.throughlineYaml()));
             boolean newPasswords = !Files.exists(config.resolve("secrets"));
-            boolean existed = Files.exists(folder.throughlineYaml());
-            writeFiles(folder, urls, chosen);
+            GridConfig grid = configure(folder, urls, chosen, existed);
             List<String> addresses = memberList();
-            GridConfig grid = agreed(folder, urls, chosen, addresses);
-            if (secure) {
-                secureFiles(addresses, existed);
-                grid = new KeptFiles(folder).config();
-            }
             if (!prepare(grid, urls, newPasswords)) {
                 return ExitCode.START_REFUSED.status();
             }
             if (grid.security() != null) {
                 showLogin(addresses);
+            } else {
+                tell(
+                        secureFolder().statesSecurity()
+                                ? "The grid is open, so anyone who reaches a member can read and write everything (docs/operations/security.md)."
+                                : "The grid has no block security, so its members start only on loopback. Add --secure, or --open for a grid that anyone may read and write.");
             }
             return ready(grid, addresses);
         } catch (MemberStartException e) {
@@ -222,6 +239,28 @@ final class InitCommand implements Callable<Integer> {
     private static int ended(ExitCode code, Exception why) {
         MemberCommand.complain(why instanceof IOException ? why.toString() : why.getMessage());
         return code.status();
+    }
+
+    private GridConfig configure(
+            ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen, boolean existed)
+            throws IOException {
+        try {
+            writeFiles(folder, urls, chosen);
+            List<String> addresses = memberList();
+            agree(folder, urls, chosen, addresses);
+            if (secure) {
+                secureFiles(addresses, existed);
+            } else if (open) {
+                secureFolder().stateOpen();
+            }
+            return new KeptFiles(folder).config();
+        } catch (IOException | RuntimeException e) {
+            // The next run would keep an unfinished file, and take it for that of a grid without security.
+            if (!existed && Files.deleteIfExists(folder.throughlineYaml())) {
+                tell("removed " + folder.throughlineYaml() + ", because it could not be finished");
+            }
+            throw e;
+        }
     }
 
     private void writeFiles(ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen)
@@ -356,8 +395,8 @@ final class InitCommand implements Callable<Integer> {
                 .getMembers();
     }
 
-    /** Reads throughline.yaml, after making sure that no option contradicts a file that was kept. */
-    private GridConfig agreed(
+    /** Makes sure that no option contradicts a file that was kept. */
+    private void agree(
             ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen, List<String> addresses)
             throws IOException {
         KeptFiles kept = new KeptFiles(folder);
@@ -377,7 +416,6 @@ final class InitCommand implements Callable<Integer> {
             tell("set undeclared-maps: store" + (dropIn ? " and semantics: plain" : "") + " in "
                     + folder.throughlineYaml());
         }
-        return kept.config();
     }
 
     /** @return whether members can start */

@@ -40,7 +40,7 @@ class InitCommandTest {
             servers.addAll(List.of(
                     "--shard", shard.hosts().stream().map(Object::toString).collect(joining(","))));
         }
-        servers.addAll(List.of("--members", "127.0.0.1:5901,127.0.0.1:5902", "--database", DATABASE));
+        servers.addAll(List.of("--members", "127.0.0.1:5901,127.0.0.1:5902", "--database", DATABASE, "--open"));
     }
 
     @BeforeEach
@@ -151,7 +151,7 @@ class InitCommandTest {
                 .collect(joining(","));
 
         InitRun several = init(
-                List.of("--shard", primaries, "--members", "127.0.0.1:5901"),
+                List.of("--shard", primaries, "--members", "127.0.0.1:5901", "--open"),
                 "--apply",
                 "--password-file",
                 superuser());

@@ -73,7 +73,7 @@ class ManagedServerTest {
         return InitRun.of(
                 folder,
                 Stream.concat(
-                                Stream.of("--postgres", url, "--members", "127.0.0.1:5901", "--apply"),
+                                Stream.of("--postgres", url, "--members", "127.0.0.1:5901", "--apply", "--open"),
                                 Stream.of(options))
                         .toArray(String[]::new));
     }
@@ -107,9 +107,9 @@ class ManagedServerTest {
     }
 
     @Test
-    void a_secure_grid_needs_no_superuser_and_stays_secure_when_its_files_are_written_anew() throws Exception {
+    void a_new_grid_is_secure_needs_no_superuser_and_stays_secure_when_its_files_are_written_anew() throws Exception {
         SecureFolder grid = SecureFolder.at(folder.resolve("grid"));
-        String[] options = {url(server, "/shop"), "--members=127.0.0.2:5901", "--durability=provider", "--secure"};
+        String[] options = {url(server, "/shop"), "--members=127.0.0.2:5901", "--durability=provider"};
         InitRun script = InitRun.of(grid.path(), options);
         String password = grid.providePassword().value();
         assertThat(script.output())
@@ -118,8 +118,7 @@ class ManagedServerTest {
         assertThat(script.remarks())
                 .contains("::1, 127.0.0.2", folder.resolve("grid-authority.key").toString());
 
-        options[3] = "--apply";
-        InitRun run = InitRun.of(grid.path(), options);
+        InitRun run = InitRun.of(grid.path(), options[0], options[1], options[2], "--apply");
 
         assertThat(run.status()).as(run.remarks()).isZero();
         assertThat(run.remarks())
@@ -129,12 +128,49 @@ class ManagedServerTest {
         DriverManager.getConnection("jdbc:postgresql://" + server.address() + "/shop", "throughline_admin", password)
                 .close();
 
+        assertThat(InitRun.of(grid.path(), "--open").remarks()).contains("says security.mode: require where --open");
+
         grid.setMode(Mode.PREFER);
         assertThat(InitRun.of(grid.path(), "--secure").remarks()).contains("./grid secure --require");
         assertThat(InitRun.of(grid.path(), options[0], options[2], "--overwrite", "--drop-in")
                         .remarks())
                 .contains("wrote");
         assertThat(grid.mode()).isEqualTo(Mode.PREFER);
+    }
+
+    @Test
+    void an_open_grid_says_so_in_its_file_and_is_secured_only_on_request() throws IOException {
+        SecureFolder grid = SecureFolder.at(folder, folder.resolve("authority.key"));
+        assertThat(apply(url(server, "/shop"), "--durability=single").remarks()).contains("The grid is open");
+        String open = Files.readString(grid.throughlineYaml());
+        assertThat(open).containsOnlyOnce("\nsecurity: {mode: off}\n");
+
+        // The folder of an earlier release lacks the line.
+        Files.writeString(grid.throughlineYaml(), open.replace("security: {mode: off}\n", ""));
+        assertThat(InitRun.of(folder).remarks()).contains("start only on loopback", "--open");
+        assertThat(grid.statesSecurity()).isFalse();
+        assertThat(InitRun.of(folder, "--open").status()).isZero();
+        assertThat(grid.throughlineYaml()).hasContent(open);
+
+        InitRun.of(folder, url(server, "/shop"), "--members=127.0.0.1:5901", "--overwrite", "--drop-in");
+        assertThat(grid.throughlineYaml()).content().containsOnlyOnce("\nsecurity: {mode: off}\n");
+        assertThat(folder.resolve("tls")).doesNotExist();
+
+        InitRun.of(folder, "--secure", "--authority-key=" + grid.authorityKey());
+        assertThat(grid.mode()).isEqualTo(Mode.REQUIRE);
+    }
+
+    @Test
+    void a_first_run_that_fails_before_the_grid_is_secure_does_not_leave_an_open_one() throws IOException {
+        SecureFolder grid = SecureFolder.at(folder.resolve("grid"));
+        String[] options = {url(server, "/shop"), "--members=127.0.0.1:5901"};
+        Path key = Files.createFile(folder.resolve("no-folder")).resolve("authority.key");
+
+        assertThat(InitRun.of(grid.path(), options[0], options[1], "--authority-key=" + key).status())
+                .isEqualTo(ExitCode.CONFIG.status());
+        InitRun.of(grid.path(), options);
+
+        assertThat(grid.mode()).isEqualTo(Mode.REQUIRE);
     }
 
     @Test
@@ -160,6 +196,7 @@ class ManagedServerTest {
                 url(server, "/throughline"),
                 "--members=127.0.0.1:5902",
                 "--durability=single",
+                "--open",
                 "--apply");
         assertThat(first.status()).as(first.remarks()).isZero();
         server.execute(

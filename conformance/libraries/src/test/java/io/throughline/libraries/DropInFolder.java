@@ -25,6 +25,7 @@ final class DropInFolder {
                 MEMBER_JAR.toString(),
                 "init",
                 "--drop-in",
+                "--open",
                 "--apply",
                 "--durability=single",
                 "--config=" + site.folder(),

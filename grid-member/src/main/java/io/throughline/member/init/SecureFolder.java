@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +58,36 @@ public record SecureFolder(Path path, Path authorityKey) {
     }
 
     public void setMode(Mode mode) {
-        if (mode() == mode) {
-            return;
+        if (mode() != mode) {
+            edit(yaml -> SecurityText.withMode(yaml, mode), mode.key());
         }
+    }
+
+    /** Tells whether throughline.yaml has a block {@code security}, which may be the one of an open grid. */
+    public boolean statesSecurity() {
+        return GridConfigReader.readKeys(throughlineYaml()).contains("security");
+    }
+
+    /** Adds the line that asks for an open grid. It never takes a grid's security away. */
+    public void stateOpen() {
+        Mode mode = mode();
+        if (mode != null) {
+            throw new GridConfigException(throughlineYaml() + " is there, and says security.mode: " + mode.key()
+                    + " where --open asks for an open grid. If no member has started yet, delete that file and run"
+                    + " this again. Otherwise leave out the option, or see docs/operations/security.md#switching-security-off");
+        }
+        if (!statesSecurity()) {
+            edit(SecurityText::withOpenGrid, "off");
+        }
+    }
+
+    private void edit(UnaryOperator<String> change, String mode) {
         try {
-            WholeFile.write(throughlineYaml(), SecurityText.withMode(Files.readString(throughlineYaml()), mode));
+            WholeFile.write(throughlineYaml(), change.apply(Files.readString(throughlineYaml())));
         } catch (IOException | UncheckedIOException e) {
             throw new GridConfigException(
                     throughlineYaml() + " cannot be edited (" + e.getMessage()
-                            + "). It must be writable, and in UTF-8. Or set security.mode to " + mode.key()
+                            + "). It must be writable, and in UTF-8. Or set security.mode to " + mode
                             + " yourself, in that file or in the one that it is mounted from, and run this command again",
                     e);
         }

@@ -21,6 +21,10 @@ public final class SecurityText {
         return new YamlText(yaml).with(List.of("security", "mode"), mode.key()).yaml();
     }
 
+    static String withOpenGrid(String yaml) {
+        return new YamlText(yaml).with(List.of("security"), "{mode: off}").yaml();
+    }
+
     /** Returns the block's lines, even if the rest of the text is invalid. */
     static Optional<String> blockOf(String yaml) {
         return BLOCK.matcher(yaml).results().map(MatchResult::group).findFirst();

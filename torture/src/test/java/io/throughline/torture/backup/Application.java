@@ -9,7 +9,9 @@ import com.hazelcast.core.HazelcastInstance;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientMap;
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.tls.GridTls;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +40,11 @@ final class Application implements AutoCloseable {
     Application(List<String> members, Path folder) throws IOException {
         ClientConfig config = new YamlClientConfigBuilder("../config/hazelcast-client.yaml").build();
         config.getNetworkConfig().setAddresses(members);
+        Path authority = folder.resolve("grid/tls/ca.pem");
+        if (Files.exists(authority)) {
+            String password = Files.readString(folder.resolve("grid/secrets/throughline_admin.password"));
+            GridTls.login(config, authority, "throughline_admin", password.strip());
+        }
         hazelcast = HazelcastClient.newHazelcastClient(config);
         grid = ResilientGrid.open(hazelcast, folder.resolve(Path.of("grid", "throughline.yaml")));
         writer.start();

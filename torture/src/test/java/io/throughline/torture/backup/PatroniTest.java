@@ -196,7 +196,8 @@ class PatroniTest {
     private void startGrid(PatroniShard shard) throws IOException {
         shard.onOperatorsMachine(with("$SECRETS_DIR", setUp));
         assertThat(Files.readString(shard.folder().resolve("grid/throughline.yaml")))
-                .containsPattern("(?m)^  tls: verify-full");
+                .containsPattern("(?m)^  tls: verify-full")
+                .containsPattern("(?m)^  mode: require");
         startMember(shard);
     }
 

@@ -32,6 +32,7 @@ final class Site implements AutoCloseable {
     private final int members;
     private Shell shell = new Shell(folder, programs.toString());
     private String target = "";
+    private String open = "--open";
 
     Site(int members) {
         this.members = members;
@@ -40,6 +41,7 @@ final class Site implements AutoCloseable {
     /** Has {@link #makeServers} install an earlier release, whose scripts and commands then run until {@link #upgrade}. */
     void beginWith(Path checkout, List<Path> classPath) {
         shell = new Shell(folder, programs.toString(), checkout, classPath);
+        open = ""; // Its grids are open without that option.
     }
 
     /** Replaces the installed release by today's version. It restarts nothing. */
@@ -58,13 +60,14 @@ final class Site implements AutoCloseable {
         standbys().forEach(HandMadeServer::stop);
         onOperatorsMachine("""
                 install -m 600 '%s' postgres.password
-                grid-member init --config "$GRID" --shard %s --members %s --apply --password-file postgres.password || [ $? = 69 ]
+                grid-member init --config "$GRID" --shard %s --members %s %s --apply --password-file postgres.password || [ $? = 69 ]
                 (umask 077; printf '*:*:*:postgres:%%s\\n*:*:*:replicator:%%s\\n' \\
                     "$(cat postgres.password)" "$(cat "$GRID/secrets/replicator.password")" > pgpass)
                 """.formatted(
                         primary().passwordFile(),
                         servers.stream().map(HandMadeServer::address).collect(joining(",")),
-                        String.join(",", members())));
+                        String.join(",", members()),
+                        open));
         Account.current().own(folder.resolve("pgpass"));
         on(
                 standbys(),
