@@ -201,7 +201,8 @@ final class InitCommand implements Callable<Integer> {
                 throw new MemberStartException(ExitCode.USAGE, MapChoice.NOT_BOTH);
             }
             if (secure && open) {
-                throw new MemberStartException(ExitCode.USAGE, "--secure and --open contradict each other. Leave out one");
+                throw new MemberStartException(
+                        ExitCode.USAGE, "--secure and --open contradict each other. Leave out one");
             }
             ConfigFolder folder = new ConfigFolder(config);
             boolean existed = Files.exists(folder.throughlineYaml());
@@ -396,8 +397,7 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /** Makes sure that no option contradicts a file that was kept. */
-    private void agree(
-            ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen, List<String> addresses)
+    private void agree(ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen, List<String> addresses)
             throws IOException {
         KeptFiles kept = new KeptFiles(folder);
         kept.refuseOtherServers(urls, database);

@@ -166,7 +166,8 @@ class ManagedServerTest {
         String[] options = {url(server, "/shop"), "--members=127.0.0.1:5901"};
         Path key = Files.createFile(folder.resolve("no-folder")).resolve("authority.key");
 
-        assertThat(InitRun.of(grid.path(), options[0], options[1], "--authority-key=" + key).status())
+        assertThat(InitRun.of(grid.path(), options[0], options[1], "--authority-key=" + key)
+                        .status())
                 .isEqualTo(ExitCode.CONFIG.status());
         InitRun.of(grid.path(), options);
 

@@ -72,9 +72,10 @@ public record SecureFolder(Path path, Path authorityKey) {
     public void stateOpen() {
         Mode mode = mode();
         if (mode != null) {
-            throw new GridConfigException(throughlineYaml() + " is there, and says security.mode: " + mode.key()
-                    + " where --open asks for an open grid. If no member has started yet, delete that file and run"
-                    + " this again. Otherwise leave out the option, or see docs/operations/security.md#switching-security-off");
+            throw new GridConfigException(
+                    throughlineYaml() + " is there, and says security.mode: " + mode.key()
+                            + " where --open asks for an open grid. If no member has started yet, delete that file and run"
+                            + " this again. Otherwise leave out the option, or see docs/operations/security.md#switching-security-off");
         }
         if (!statesSecurity()) {
             edit(SecurityText::withOpenGrid, "off");
