@@ -127,7 +127,7 @@ class ExistingServerTest {
         Files.writeString(folder.resolve("throughline.yaml"), """
                 members: 1
                 database: {password-file: ../config/secrets/throughline.password}
-                maps: {kv: {value-format: text}}
+                maps: {kv: {value-format: text, entry-ttl: row}}
                 shards: {shard-1: {hosts: ["%s"]}}
                 %s
                 """.formatted(server.address(), lines));
