@@ -77,7 +77,7 @@ class OwnStandbysTest {
         return InitRun.of(
                 folder.resolve("grid"),
                 Stream.concat(
-                                Stream.of("--overwrite", "--shard", shard, "--members", "127.0.0.1:5901"),
+                                Stream.of("--overwrite", "--open", "--shard", shard, "--members", "127.0.0.1:5901"),
                                 Stream.of(options))
                         .toArray(String[]::new));
     }
