@@ -122,6 +122,7 @@ def test_the_servers_certificate_is_verified_as_the_file_says(tmp_path: Path):
     [
         ("security: {}", "db.example", "verify-full"),
         ("security: {mode: accept}", "127.example", "verify-full"),
+        ("security: {}\nconnections: {root-certificate: system}", "db.example", "verify-full"),
         ("security: {}", "127.0.0.1", "prefer"),
         ("security: {}", "::1", "prefer"),
         ("security: {}\nconnections: {tls: prefer}", "db.example", "prefer"),

@@ -177,6 +177,7 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
     security_mode = root.section("security").choice("mode") if root.has("security") else "off"
     # Channel binding proves the server too.
     verifies = security_mode != "off" and not connections.has("tls") and connections.choice("channel-binding") != "require"
+    tls = UNSTATED_TLS if verifies else connections.choice("tls")
     settings = Settings(
         file=path,
         partitions=root.number("partitions"),
@@ -189,8 +190,8 @@ def _settings(path: Path, root: Section, login: Login | None) -> Settings:
         connect_timeout=connections.seconds("connect-timeout"),
         socket_timeout=connections.seconds("socket-timeout"),
         start_timeout=connections.seconds("start-timeout"),
-        tls=UNSTATED_TLS if verifies else connections.choice("tls"),
-        root_certificate=_root_certificate(connections, path.parent),
+        tls=tls,
+        root_certificate=_root_certificate(connections, tls, path.parent),
         channel_binding=connections.choice("channel-binding"),
         durability=root.member("durability", Durability),
         refuse_degraded=write.choice("on-degraded") == "refuse",
@@ -224,15 +225,15 @@ def system_roots() -> str:
     return ssl.get_default_verify_paths().cafile or "system"
 
 
-def _root_certificate(connections: Section, folder: Path) -> str:
+def _root_certificate(connections: Section, tls: str, folder: Path) -> str:
     if not connections.has("root-certificate"):
-        if connections.choice("tls").startswith("verify"):
+        if tls.startswith("verify"):
             connections.problem("root-certificate", "is missing; tls: verify-… needs what the shards' are signed by")
         return ""
     name = connections.text("root-certificate")
     file = (folder / name).absolute()
     if name == "system" and not file.is_file():
-        if connections.choice("tls") != "verify-full":
+        if tls not in ("verify-full", UNSTATED_TLS):
             connections.problem("root-certificate", "is system, which needs tls: verify-full")
         return system_roots()
     if not file.is_file():

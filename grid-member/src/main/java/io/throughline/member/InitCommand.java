@@ -93,7 +93,7 @@ import picocli.CommandLine.Parameters;
             "",
             "A primary and two standbys of your own:",
             "  grid-member init --config grid --apply --password-file postgres.password \\",
-            "      --shard 'postgresql://10.0.0.1,10.0.0.2,10.0.0.3?sslrootcert=ca.pem' \\",
+            "      --shard 'postgresql://a,b,c?sslmode=verify-full&sslrootcert=ca.pem' \\",
             "      --members 10.0.0.1:5701,10.0.0.2:5701,10.0.0.3:5701"
         })
 final class InitCommand implements Callable<Integer> {

@@ -117,6 +117,10 @@ public final class ExistingPostgres {
         GridRoles names = GridRoles.DEFAULT;
         if (kept.isEmpty()) {
             setup.writeConfig(null, null, members);
+            if (secure) {
+                // The server must be verified before it gets the administrator's password.
+                SecureFolder.at(draft.config()).setMode(Mode.REQUIRE);
+            }
             names = setup.chooseRoles();
             new ConfigFolder(draft.config()).stateRoles(names);
         }

@@ -59,7 +59,7 @@ public final class DriverSettings {
                 throw new SQLException(
                         failure.getMessage()
                                 + " (A secure grid verifies a PostgreSQL server beyond loopback. Name its authority in"
-                                + " connections.root-certificate, or ask for less in connections.tls. In a URL, those are sslrootcert and sslmode)",
+                                + " connections.root-certificate, or ask for less in connections.tls. In a URL, write sslmode=verify-full&sslrootcert=FILE, or a weaker sslmode)",
                         failure.getSQLState(),
                         failure);
             }

@@ -14,7 +14,10 @@ import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.PostgresUrl;
 import io.throughline.member.init.SecureFolder;
+import io.throughline.tls.issuing.WholeFile;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** {@code up --secure} on a grid that exists. The start itself sets up the servers that {@code up} runs. */
@@ -51,14 +54,26 @@ record SecureDialogue(GridDirectory directory, PostgresOptions options, Screen s
         if (!options.agreed(screen)) {
             return false;
         }
-        new GridSetup(
-                        directory.config(),
-                        urls.stream()
-                                .map(url -> options.withPassword(url, screen))
-                                .toList())
-                .setUpUsers()
-                .forEach(screen::sayRaw);
+        GridSetup setup = new GridSetup(
+                directory.config(),
+                urls.stream().map(url -> options.withPassword(url, screen)).toList());
+        String before = read(folder.throughlineYaml());
+        // The server must be verified before it gets the administrator's password.
         folder.setMode(Mode.REQUIRE);
+        try {
+            setup.setUpUsers().forEach(screen::sayRaw);
+        } catch (RuntimeException failure) {
+            WholeFile.write(folder.throughlineYaml(), before);
+            throw failure;
+        }
         return true;
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new GridConfigException(file + " cannot be edited (" + e + "). It must be readable, and in UTF-8", e);
+        }
     }
 }

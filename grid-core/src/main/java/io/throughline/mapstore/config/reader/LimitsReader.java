@@ -68,10 +68,10 @@ final class LimitsReader {
 
     private static ConnectionsConfig connections(Section section, Path folder, boolean secure) {
         Tls tls = section.get(Keys.TLS);
-        Path rootCertificate = rootCertificate(section, tls, folder);
         ChannelBinding binding = channelBinding(section, tls);
         // Channel binding proves the server too.
         boolean verifies = secure && !section.has(Keys.TLS) && binding != ChannelBinding.REQUIRE;
+        Path rootCertificate = rootCertificate(section, verifies ? Tls.UNSTATED : tls, folder);
         return new ConnectionsConfig(
                 section.get(Keys.POOL_SIZE),
                 section.get(Keys.CONNECT_TIMEOUT),
@@ -93,7 +93,7 @@ final class LimitsReader {
     private static @Nullable Path rootCertificate(Section section, Tls tls, Path folder) {
         String name = section.find(Keys.ROOT_CERTIFICATE).orElse(null);
         if (ConnectionsConfig.SYSTEM_ROOTS.equals(name) && !Files.isRegularFile(folder.resolve(name))) {
-            if (tls != Tls.VERIFY_FULL) {
+            if (tls != Tls.VERIFY_FULL && tls != Tls.UNSTATED) {
                 section.problem(
                         Keys.ROOT_CERTIFICATE,
                         "is system, which needs tls: verify-full, because a public authority signs anyone's certificate");

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.table.user;
 
+import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.table.CursorScans;
 import io.throughline.mapstore.table.JsonIndex;
 import io.throughline.mapstore.table.JsonIndexes;
@@ -8,6 +9,7 @@ import io.throughline.mapstore.table.Selection;
 import io.throughline.mapstore.table.Sql;
 import java.sql.Connection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The queries that scan a user's table.
@@ -31,6 +33,13 @@ record UserScans(UserLayout layout, List<JsonIndex> filtered) implements CursorS
         return layout.key().value() + " > " + layout.key().bound("?");
     }
 
+    /** A user may not read the whole row if the map omits a column. */
+    private String size() {
+        return layout.shape().columns().stream()
+                .map(column -> "target." + TableShape.quoted(column.name()))
+                .collect(Collectors.joining(", ", "pg_column_size(ROW(", "))"));
+    }
+
     @Override
     public Sql select(Connection connection, Selection selection, int largest) {
         String select = "SELECT " + layout.readKey() + ", " + ScannedRow.NO_PARTITION + ", ";
@@ -38,7 +47,7 @@ record UserScans(UserLayout layout, List<JsonIndex> filtered) implements CursorS
                 ? select + "octet_length(made.document), CASE WHEN octet_length(made.document) <= " + largest
                         + " THEN made.document END FROM " + layout.table() + ", LATERAL (SELECT " + layout.document()
                         + " AS document OFFSET 0) AS made WHERE " + layout.hasKey()
-                : select + "pg_column_size(target.*)" + layout.entries();
+                : select + size() + layout.entries();
         return selection
                 .filter()
                 .condition(filtered)

@@ -16,6 +16,8 @@ import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +35,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InterceptedMaps implements Feature {
 
+    private static final Duration RECHECK = Duration.ofSeconds(2);
+
     private final MemberCore core;
     private final Map<MemberShard, ShardMarks> shards = new ConcurrentHashMap<>();
 
     private final Set<String> marked = ConcurrentHashMap.newKeySet();
+
+    /** The latest registry of each map that has begun without its interceptor. */
+    private final Map<String, Registry> registries = new ConcurrentHashMap<>();
 
     public InterceptedMaps(MemberCore core) {
         this.core = core;
@@ -70,13 +78,39 @@ public final class InterceptedMaps implements Feature {
 
     @Override
     public void install() {
-        Deadline patience = Deadline.after(core.config().connections().startTimeout());
-        shards.values().forEach(shard -> marked.addAll(shard.read(patience)));
+        marked.addAll(readMarks(Deadline.after(core.config().connections().startTimeout())));
         Predicate<String> stored = core.config().storedMaps();
         core.patches().install(Patch.INTERCEPTORS, hooks -> {
             hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null);
             hooks.maps().wrapProxies(this::unmarkingPlainMaps);
         });
+    }
+
+    /** A shard without partitions may be lost, and members start without it. */
+    private Set<String> readMarks(Deadline patience) {
+        Placement placement = core.liveRoutes().placement();
+        return shards.values().stream()
+                .filter(shard -> placement.uses(shard.name(), core.config()))
+                .flatMap(shard -> shard.read(patience).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** A member that is starting does not hear of an interceptor's removal, so it asks again for as long as it misses one. */
+    @Override
+    public void start() {
+        core.member().repeat("looks whether a missing interceptor is still wanted", this::forgetRemovedMarks, RECHECK);
+    }
+
+    private void forgetRemovedMarks() {
+        List<Registry> waiting = registries.values().stream()
+                .filter(registry -> registry.missing)
+                .toList();
+        if (!waiting.isEmpty()) {
+            Set<String> stillMarked = readMarks(Deadline.now());
+            waiting.stream()
+                    .filter(registry -> !stillMarked.contains(registry.map))
+                    .forEach(Registry::stopMissing);
+        }
     }
 
     private RemoteService unmarkingPlainMaps(RemoteService next) {
@@ -91,7 +125,7 @@ public final class InterceptedMaps implements Feature {
                 if (!local
                         && marked.contains(map)
                         && core.config().map(map).filter(GridMapConfig::isPlain).isPresent()) {
-                    var _ = mark(map, false);
+                    tellShards(map, false);
                 }
                 next.destroyDistributedObject(map, local);
             }
@@ -132,6 +166,16 @@ public final class InterceptedMaps implements Feature {
         Registry(String map) {
             this.map = map;
             this.missing = marked.contains(map);
+            if (missing) {
+                registries.put(map, this);
+            }
+        }
+
+        synchronized void stopMissing() {
+            if (missing) {
+                missing = false;
+                marked.remove(map);
+            }
         }
 
         @Override

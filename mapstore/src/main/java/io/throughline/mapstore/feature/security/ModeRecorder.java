@@ -31,9 +31,7 @@ final class ModeRecorder implements MemberShard.Task {
     }
 
     @Override
-    public void start() {
-        record();
-    }
+    public void start() {}
 
     /** Returns at once. The write is repeated until it succeeds or the member ends. */
     synchronized void record() {

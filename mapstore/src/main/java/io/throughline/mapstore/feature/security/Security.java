@@ -191,8 +191,11 @@ public final class Security implements Feature, MemberSecurity {
             }
             task.run(() -> {
                 transport.settings().readAgain();
-                if (!settings().equals(applied.get())) {
+                // A member that the others turn away must not speak for the grid.
+                if (core.member().isAdmitted() && core.membership().hearsMajority()) {
                     recorders.values().forEach(ModeRecorder::record);
+                }
+                if (!settings().equals(applied.get())) {
                     users.update();
                     applied.set(settings());
                 }

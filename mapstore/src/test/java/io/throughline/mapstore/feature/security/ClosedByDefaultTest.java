@@ -98,6 +98,8 @@ class ClosedByDefaultTest {
         assertThat(sslmode(database, "security: {}\n", "db.example")).isEqualTo("verify-full");
         assertThat(sslmode(database, "security: {mode: accept}\n", "127.example"))
                 .isEqualTo("verify-full");
+        assertThat(sslmode(database, "security: {}\nconnections: {root-certificate: system}\n", "db.example"))
+                .isEqualTo("verify-full");
         assertThat(List.of("127.0.0.1", "localhost", "::1"))
                 .allMatch(host -> sslmode(database, "security: {}\n", host).equals("prefer"));
         assertThat(sslmode(database, "security: {}\nconnections: {tls: require}\n", "db.example"))

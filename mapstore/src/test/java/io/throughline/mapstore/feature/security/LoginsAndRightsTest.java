@@ -432,7 +432,8 @@ class LoginsAndRightsTest {
         String user = addUser("teller");
         shop.execute("GRANT USAGE ON SCHEMA shop TO teller; GRANT SELECT (id, note) ON shop.salaries TO teller");
         HazelcastInstance client = clientOf(user);
-        String grant = "GRANT SELECT (\"id\", \"amount\", ctid, xmin) ON \"shop\".\"salaries\" TO \"teller\"";
+        String grant =
+                "GRANT SELECT (\"id\", \"amount\", \"ctid\", \"xmin\", \"xmax\") ON \"shop\".\"salaries\" TO \"teller\"";
         assertDenied(() -> client.getMap("salaries").get("ada"), grant);
         shop.execute(grant);
         eventually(

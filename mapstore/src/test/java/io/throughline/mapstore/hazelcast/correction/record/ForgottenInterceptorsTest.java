@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,6 +78,12 @@ class ForgottenInterceptorsTest {
         try (EmbeddedGrid grid = start(database, 1)) {
             assertThat(grid.member(0).getMap("given_up").get("k")).isEqualTo("(v)");
             assertRefusesCalls(grid.member(0));
+
+            // This is all that a starting member learns of another member's removeInterceptor.
+            database.hosts()
+                    .keySet()
+                    .forEach(shard -> database.execute(shard, "DELETE FROM throughline.intercepted_map"));
+            await().ignoreExceptions().until(() -> "(v)".equals(grid.kv().get("k")));
         }
     }
 
