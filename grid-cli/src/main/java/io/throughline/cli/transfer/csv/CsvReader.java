@@ -58,6 +58,7 @@ public final class CsvReader implements EntryReader {
     private boolean saidNull;
     private boolean saidQuotes;
     private boolean saidSpaces;
+    private boolean saidRounded;
 
     /** @param say takes what a user should know of the file */
     public CsvReader(LineReader lines, CsvHeader header, boolean skipNull, Consumer<String> say) {
@@ -283,7 +284,10 @@ public final class CsvReader implements EntryReader {
             CsvField cell = fields.get(place);
             String text = Spaces.strip(cell.text());
             // No spreadsheet writes escapes.
-            if (!cell.quoted() && !escapes && RoundNumbers.mayBeRounded(text)) {
+            boolean rounded = !cell.quoted() && !escapes && RoundNumbers.mayBeRounded(text);
+            if (rounded && exported) {
+                sayRounded(first, text);
+            } else if (rounded) {
                 return malformed(
                         first,
                         last,
@@ -482,6 +486,16 @@ public final class CsvReader implements EntryReader {
             say.accept("These columns are not imported: " + String.join(", ", leftOut) + ". The column '"
                     + Excerpt.of(header.names().get(header.value()).text()) + "' is the whole value. In a JSON map,"
                     + " --key-column with --all-columns makes a document of all columns");
+        }
+    }
+
+    /** The exports of 0.6.0 and earlier do not quote such a key. */
+    private void sayRounded(Line line, String key) {
+        if (!saidRounded) {
+            sayUnlessSurveying("line " + line.number()
+                    + ": the key is stored as it is written, because the file may be an export. But "
+                    + RoundNumbers.lostDigits(key));
+            saidRounded = true;
         }
     }
 

@@ -144,6 +144,10 @@ class ImportJobTest {
         CsvWriter export = new CsvWriter(TimeColumns.NONE);
         run("w.csv", export.header() + export.entry("4.00638E+12", "a", EntryEnd.NEVER) + "12E45,b\n1e+05,c\n", false);
         assertThat(stored).containsOnlyKeys("4.00638E+12", "12E45", "1e+05");
+
+        run("earlier.csv", export.header() + "4E+12,a\n", false);
+        assertThat(stored).as("an earlier release's export").containsKey("4E+12");
+        assertThat(said).anyMatch(text -> text.contains("4E+12 looks like"));
     }
 
     @Test
