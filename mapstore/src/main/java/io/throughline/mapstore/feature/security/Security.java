@@ -42,8 +42,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets only users into a member, and only as far as PostgreSQL's grants go (docs/operations/security.md).
@@ -55,8 +53,6 @@ import org.slf4j.LoggerFactory;
  * does not start. A type of message that {@link MessageRules} lacks is refused. Members' own traffic is {@link Transport}'s concern.
  */
 public final class Security implements Feature, MemberSecurity {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Security.class);
 
     private static final int WAITING_CHECKS = 200;
     private static final long REVIEW_MILLIS = 1_000;

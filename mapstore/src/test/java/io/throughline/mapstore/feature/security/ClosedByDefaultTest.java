@@ -26,8 +26,9 @@ class ClosedByDefaultTest {
 
     private static final String OPEN = "security: {mode: off}\n";
 
-    private static final Consumer<Config> EVERYWHERE =
-            config -> config.setProperty("hazelcast.socket.bind.any", "true");
+    private static void listenEverywhere(Config config) {
+        config.setProperty("hazelcast.socket.bind.any", "true");
+    }
 
     private static EmbeddedGrid start(GridDatabase database, String security, Consumer<Config> hazelcast) {
         return EmbeddedGrid.start(database, 1, yaml -> yaml + security, hazelcast);
@@ -48,11 +49,12 @@ class ClosedByDefaultTest {
     @Test
     @Tag("slow")
     void a_member_listens_beyond_loopback_only_if_the_file_asks_for_an_open_grid(GridDatabase database) {
-        assertThatThrownBy(() -> start(database, "", EVERYWHERE).close())
+        assertThatThrownBy(() -> start(database, "", ClosedByDefaultTest::listenEverywhere)
+                        .close())
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContainingAll("every network interface", "--secure", "security: {mode: off}");
 
-        try (EmbeddedGrid grid = start(database, OPEN, EVERYWHERE)) {
+        try (EmbeddedGrid grid = start(database, OPEN, ClosedByDefaultTest::listenEverywhere)) {
             assertThat(grid.kv().get("absent")).isNull();
         }
     }
