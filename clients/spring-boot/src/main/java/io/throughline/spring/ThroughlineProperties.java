@@ -44,7 +44,7 @@ public record ThroughlineProperties(
      * @param timeToLive How long the results of each cache live, by the cache's name. Write a name with * in brackets, as in
      *     "[prices-*]". The cache's map needs entry-ttl: row. With 0, results do not expire.
      * @param defaultTimeToLive How long the results of all other caches live. With 0, results do not expire.
-     * @param transactionAware Whether a transaction's changes of the caches wait for its commit. If not, they take effect at once, and
+     * @param transactionAware Whether the caches follow transactions. If not, a transaction's results are stored at once, and
      *     outlast a rollback.
      */
     public record Cache(

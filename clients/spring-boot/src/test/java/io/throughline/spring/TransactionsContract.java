@@ -42,7 +42,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What a transaction does to a cache takes effect with its commit. Spring's own logic runs the transactions, which have no database. */
+/** A cache keeps no result that a transaction has outdated. Spring's own logic runs the transactions, which have no database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TransactionsContract {
 
@@ -69,6 +69,18 @@ abstract class TransactionsContract {
             return balance;
         }
 
+        @Cacheable(cacheNames = CACHE, key = "#id")
+        public int findSlowly(String id, Runnable meanwhile) {
+            meanwhile.run();
+            return 1;
+        }
+
+        @CachePut(cacheNames = CACHE, key = "#id")
+        public int saveSlowly(String id, Runnable meanwhile) {
+            meanwhile.run();
+            return 1;
+        }
+
         @CachePut(cacheNames = CACHE, key = "#id")
         public CompletableFuture<Integer> saveLater(String id, CompletableFuture<Integer> balance) {
             return balance;
@@ -79,10 +91,6 @@ abstract class TransactionsContract {
 
         @CacheEvict(cacheNames = CACHE, allEntries = true)
         public void closeAll() {}
-
-        @CacheEvict(CACHE)
-        @Transactional(propagation = Propagation.REQUIRES_NEW)
-        public void closeAtOnce(String id) {}
     }
 
     @EnableAutoConfiguration
@@ -205,6 +213,10 @@ abstract class TransactionsContract {
         in(PROPAGATION_REQUIRED, status -> work.run());
     }
 
+    private void rolledBack(Runnable work) {
+        rolledBack(PROPAGATION_REQUIRED, work);
+    }
+
     private void rolledBack(int propagation, Runnable work) {
         in(propagation, status -> {
             work.run();
@@ -219,7 +231,7 @@ abstract class TransactionsContract {
     }
 
     @Test
-    void a_transaction_sees_its_own_changes_and_a_rollback_undoes_them() {
+    void a_transaction_sees_its_own_changes_and_nobody_else_does() {
         rolledBack(PROPAGATION_REQUIRED, () -> {
             accounts.save(id, 999);
             assertThat(accounts.find(id, 1)).isEqualTo(999);
@@ -229,29 +241,63 @@ abstract class TransactionsContract {
             assertThat(List.of(accounts.findOnce(id, 4), accounts.findOnce(id, 5)))
                     .containsExactly(4, 4);
             assertThat(cache.putIfAbsent(id + "new", 6)).isNull();
-            assertThat(shared(id)).isEqualTo(100);
+            assertThat(shared(id)).isNull();
         });
 
-        assertThat(shared(id)).isEqualTo(100);
+        assertThat(shared(id)).isNull();
         assertThat(shared(id + "new")).isNull();
     }
 
     @Test
-    void a_commit_makes_the_changes_in_their_order() {
-        committed(() -> {
-            accounts.save(id + "before", 1);
-            accounts.closeAll();
-            accounts.find(id + "after", 2);
-        });
-        assertThat(shared(id)).isNull();
-        assertThat(shared(id + "before")).isNull();
-        assertThat(shared(id + "after")).isEqualTo(2);
+    void what_a_transaction_has_changed_is_evicted_at_once_and_again_however_it_ends() {
+        List<Runnable> changes = List.of(
+                () -> accounts.save(id, 200),
+                () -> accounts.close(id),
+                accounts::closeAll,
+                () -> cache.evict(id),
+                () -> cache.evictIfPresent(id),
+                cache::invalidate);
+        for (Runnable change : changes) {
+            for (Consumer<Runnable> transaction : List.<Consumer<Runnable>>of(this::committed, this::rolledBack)) {
+                accounts.save(id, 100);
+                transaction.accept(() -> {
+                    change.run();
+                    assertThat(shared(id)).isNull();
+                    CompletableFuture.runAsync(() -> accounts.find(id, 100)).join();
+                    assertThat(shared(id)).isEqualTo(100);
+                    assertThat(accounts.find(id, 200)).isEqualTo(200);
+                });
 
+                assertThat(shared(id)).isNull();
+            }
+        }
+    }
+
+    @Test
+    void only_a_commit_stores_what_a_transaction_has_read() {
+        rolledBack(() -> accounts.find(id + "rolled back", 1));
         committed(() -> {
-            accounts.close(id + "after");
-            accounts.find(id + "after", 3);
+            accounts.find(id + "read", 2);
+            assertThat(shared(id + "read")).isNull();
         });
-        assertThat(shared(id + "after")).isEqualTo(3);
+
+        assertThat(shared(id + "rolled back")).isNull();
+        assertThat(shared(id + "read")).isEqualTo(2);
+    }
+
+    @Test
+    void a_result_is_not_stored_if_its_key_has_changed_while_the_method_ran() {
+        for (Runnable change : List.<Runnable>of(() -> accounts.close(id), accounts::closeAll)) {
+            accounts.close(id);
+            accounts.findSlowly(id, change);
+            assertThat(shared(id)).isNull();
+        }
+
+        accounts.findSlowly(id, () -> accounts.save(id, 2));
+        assertThat(shared(id)).isEqualTo(2);
+
+        accounts.saveSlowly(id, () -> accounts.save(id, 3));
+        assertThat(shared(id)).as("nobody knows which save came last").isNull();
     }
 
     @Test
@@ -312,14 +358,7 @@ abstract class TransactionsContract {
                     .containsExactly(2, 2);
         });
 
-        assertThat(shared(id + "put")).isEqualTo(2);
-    }
-
-    @Test
-    void the_change_of_a_method_with_a_transaction_of_its_own_outlasts_its_callers_rollback() {
-        rolledBack(PROPAGATION_REQUIRED, () -> accounts.closeAtOnce(id));
-
-        assertThat(shared(id)).isNull();
+        assertThat(shared(id + "put")).isNull();
     }
 
     @Test
@@ -328,11 +367,12 @@ abstract class TransactionsContract {
             rolledBack(PROPAGATION_NESTED, () -> accounts.save(id + "first", 1));
             accounts.save(id, 200);
             rolledBack(PROPAGATION_NESTED, () -> accounts.save(id, 300));
+            assertThat(accounts.find(id, 200)).isEqualTo(200);
             rolledBack(PROPAGATION_REQUIRES_NEW, () -> {
-                assertThat(accounts.find(id, 1)).isEqualTo(100);
+                assertThat(accounts.find(id, 100)).isEqualTo(100);
                 accounts.save(id, 400);
             });
-            assertThat(accounts.find(id, 1)).isEqualTo(200);
+            assertThat(accounts.find(id, 200)).isEqualTo(200);
         });
         rolledBack(PROPAGATION_REQUIRED, () -> {
             in(PROPAGATION_REQUIRES_NEW, inner -> accounts.save(id + "inner", 5));
@@ -340,7 +380,7 @@ abstract class TransactionsContract {
         });
 
         assertThat(shared(id + "first")).isNull();
-        assertThat(List.of(id, id + "inner", id + "outside")).map(this::shared).containsExactly(200, 5, 6);
+        assertThat(List.of(id, id + "inner", id + "outside")).map(this::shared).containsExactly(null, null, 6);
     }
 
     @Test
@@ -365,7 +405,7 @@ abstract class TransactionsContract {
     }
 
     @Test
-    void callbacks_after_the_commit_see_its_changes_and_may_make_more() {
+    void callbacks_after_the_commit_see_its_evictions_and_may_make_more() {
         List<@Nullable Integer> seen = new ArrayList<>();
         for (boolean changesFirst : List.of(true, false)) {
             committed(() -> {
@@ -379,11 +419,12 @@ abstract class TransactionsContract {
                 if (changesFirst) {
                     accounts.save(id, 200);
                 }
+                CompletableFuture.runAsync(() -> accounts.save(id, 100)).join();
             });
+            seen.add(shared(id));
         }
 
-        assertThat(seen).containsExactly(200, 301);
-        assertThat(shared(id)).isEqualTo(302);
+        assertThat(seen).containsExactly(null, null, 100, null);
     }
 
     @Test
@@ -401,16 +442,16 @@ abstract class TransactionsContract {
     @Test
     void a_change_that_fails_after_the_commit_fails_neither_the_transaction_nor_the_others() {
         committed(() -> {
-            accounts.save("k".repeat(600), 1);
-            accounts.save(id, 200);
+            assertThatThrownBy(() -> accounts.close("k".repeat(600))).hasMessageContaining("REFUSED");
+            accounts.find(id + "read", 200);
         });
 
-        assertThat(shared(id)).isEqualTo(200);
+        assertThat(shared(id + "read")).isEqualTo(200);
     }
 
     @Test
-    void a_put_that_is_refused_after_the_commit_evicts_the_older_result() {
-        committed(() -> cache.put(id, "x".repeat(2_000_000)));
+    void a_put_that_is_refused_evicts_the_older_result() {
+        assertThatThrownBy(() -> cache.put(id, "x".repeat(2_000_000))).hasMessageContaining("REFUSED");
 
         assertThat(shared(id)).isNull();
     }
@@ -424,12 +465,29 @@ abstract class TransactionsContract {
             assertThat(List.of(checked.save(id, -1), checked.findOnce(id + "read", -2)))
                     .containsExactly(-1, -2);
             committed(() -> checked.save(id, -3));
-            assertThat(shared(id)).isEqualTo(100);
+            assertThat(shared(id)).isNull();
             assertThat(shared(id + "read")).isNull();
 
+            accounts.save(id, 100);
             checked.save(id, 200);
             checked.findOnce(id + "read", 300);
-            assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(200, 300);
+            assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(null, 300);
+        }
+    }
+
+    @Test
+    void a_result_is_not_stored_if_its_key_has_changed_since_its_transaction_began() {
+        try (ConfigurableApplicationContext checking =
+                grid.run(CheckingApplication.class, "--throughline.cache.maps=" + CACHE)) {
+            Checked checked = checking.getBean(Checked.class);
+
+            new TransactionTemplate(checking.getBean(Manager.class)).executeWithoutResult(_ -> {
+                CompletableFuture.runAsync(() -> checked.save(id, 200)).join();
+                checked.findOnce(id, 100);
+                checked.findOnce(id + "read", 1);
+            });
+
+            assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(null, 1);
         }
     }
 

@@ -2,11 +2,12 @@ package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.throughline.spring.transaction.InnerTransactions;
+import io.throughline.spring.transaction.SpringTransactions;
+import io.throughline.spring.transaction.Transaction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
-import org.springframework.cache.interceptor.CacheOperationInvocationContext;
-import org.springframework.util.ClassUtils;
 
 /**
  * What all caches of one application share. Thread-safe.
@@ -21,22 +22,20 @@ record CacheContext(
         ThreadLocal<@Nullable Invocation> currentMethod,
         @Nullable SpringTransactions transactions) {
 
-    /** One call of an annotated method. Its result may come on another thread, which would not find the transaction. */
-    record Invocation(Caller caller, @Nullable CacheTransaction transaction) {}
-
     /** @param direct the caller, unless an annotated method is calling */
     Invocation invocation(Supplier<Caller> direct) {
         Invocation method = currentMethod.get();
-        return method == null
-                ? new Invocation(direct.get(), transactions == null ? null : transactions.current())
-                : method;
+        return method == null ? begin(direct.get()) : method;
     }
 
-    Invocation invocation(CacheOperationInvocationContext<?> call) {
+    Invocation begin(Caller caller) {
+        if (transactions == null) {
+            return new Invocation(caller, null, null);
+        }
+        Transaction current = transactions.current();
         return new Invocation(
-                Caller.of(call),
-                transactions == null
-                        ? null
-                        : transactions.of(call.getMethod(), ClassUtils.getUserClass(call.getTarget())));
+                caller,
+                current == null ? null : (CacheTransaction) current.participant(CacheTransaction::new),
+                new InnerTransactions());
     }
 }

@@ -5,7 +5,6 @@ import io.throughline.client.Decision;
 import io.throughline.client.Reading;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
-import io.throughline.client.ServedBy;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
@@ -13,7 +12,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -106,10 +104,6 @@ final class CacheRows {
 
     void put(Object key, Object value) {
         var unused = ttl == null ? map.put(key, value) : map.put(key, value, ttl);
-    }
-
-    CompletionStage<ServedBy> putAsync(Object key, Object value) {
-        return ttl == null ? map.putAsync(key, value) : map.putAsync(key, value, ttl);
     }
 
     void remove(Object key) {

@@ -1,95 +1,93 @@
 package io.throughline.spring.cache;
 
+import io.throughline.spring.transaction.Transaction;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one transaction's changes of the caches until it commits. Thread-safe.
- *
- * <p>A method that returns a future changes its cache from another thread, perhaps after the transaction has ended. Nobody knows whether
- * that thread's work was a part of the transaction. So such a change also evicts its key, which is right in both cases.
+ * What one transaction has done to the caches. It evicts again all that it has changed, however it ends, because others may have cached
+ * the older data meanwhile. It keeps its results to itself, and only a commit stores those that it has merely read. Thread-safe, because
+ * a method that returns a future uses its cache from another thread.
  */
-final class CacheTransaction {
-
-    enum Outcome {
-        COMMITTED,
-        ROLLED_BACK,
-        UNKNOWN
-    }
-
-    private final Thread thread = Thread.currentThread();
-    private final long begun = RecentEvictions.now();
-    private final PendingChanges pending = new PendingChanges();
-    private volatile @Nullable Outcome outcome;
-    private volatile boolean isCommitting;
-
-    PendingChanges pending() {
-        return pending;
-    }
-
-    boolean isOpen() {
-        return outcome == null;
-    }
-
-    /** Returns the change that decides what this sees of a row, or null. A result that it has read is a miss once it is outdated. */
-    @Nullable
-    Change seen(GridCache cache, Object row) {
-        Change own = pending.of(cache, row);
-        return own != null && cache.isOutdated(own, begun) ? own.as(Change.Kind.EVICT) : own;
-    }
+final class CacheTransaction implements Transaction.Participant {
 
     /** @param row equal for the same row, or null for the whole cache */
-    void add(@Nullable Object row, Change change) {
-        boolean isOwnThread = Thread.currentThread().equals(thread);
-        // Another thread may have read its result before this transaction changed the key.
-        if (change.kind() == Change.Kind.FILL
-                && !isOwnThread
-                && (change.cache().isOutdated(change, begun)
-                        || (row != null && pending.of(change.cache(), row) != null))) {
-            return;
-        }
-        Outcome seen;
-        synchronized (this) {
-            seen = outcome;
-            if (seen == null) {
-                pending.add(row, change);
-            }
-        }
-        if (seen == Outcome.COMMITTED) {
-            change.cache().apply(change);
-        } else if (seen != null || !isOwnThread) {
-            change.inDoubt().ifPresent(change.cache()::apply);
+    record Place(GridCache cache, @Nullable Object row) {}
+
+    /**
+     * @param key as the cache's map takes it
+     * @param value as the cache's map takes it
+     * @param since the {@link System#nanoTime} from which a change of its key outdates it
+     */
+    record Result(Object key, Object value, Caller caller, long since) {}
+
+    private final long begun;
+
+    /** The key of each place, as its map takes it. */
+    private final Map<Place, @Nullable Object> changed = new LinkedHashMap<>();
+
+    private final Map<Place, Result> results = new HashMap<>();
+    private boolean open = true;
+    private boolean committed;
+
+    CacheTransaction(long begun) {
+        this.begun = begun;
+    }
+
+    /** Returns the {@link System#nanoTime} of its start. Its snapshot, and the entities that it has loaded, may be that old. */
+    long begun() {
+        return begun;
+    }
+
+    /** Tells whether the shared row may be older than what this transaction has written. */
+    synchronized boolean hasChanged(Place place) {
+        return changed.containsKey(place) || changed.containsKey(new Place(place.cache(), null));
+    }
+
+    synchronized @Nullable Result resultOf(Place place) {
+        return results.get(place);
+    }
+
+    synchronized void noteChange(Place place, @Nullable Object key) {
+        if (open) {
+            changed.put(place, key);
         }
     }
 
-    /** From now on, a rollback is in doubt. With JPA, Spring reports one even if only the answer to the commit was lost. */
-    void beginCommit() {
-        isCommitting = true;
+    /** Returns true if the transaction has committed already, and so will not store the result. */
+    synchronized boolean keep(Place place, Result result) {
+        if (open) {
+            results.put(place, result);
+        }
+        return committed;
     }
 
-    /** Only the first call counts. It throws nothing, because the caller would take that for a failed commit. */
-    void end(Outcome reported) {
-        Outcome how = reported == Outcome.ROLLED_BACK && isCommitting ? Outcome.UNKNOWN : reported;
+    /** The results are computed again. The changes stay, because a needless eviction costs only a miss. */
+    @Override
+    public synchronized void rolledBackToSavepoint() {
+        results.clear();
+    }
+
+    @Override
+    public void ended(boolean hasCommitted) {
+        List<Runnable> steps = new ArrayList<>();
         synchronized (this) {
-            if (outcome != null) {
+            if (!open) {
                 return;
             }
-            outcome = how;
+            open = false;
+            committed = hasCommitted;
+            changed.forEach((place, key) -> steps.add(() -> place.cache().evictAfterTransaction(key)));
+            if (hasCommitted) {
+                results.forEach((place, result) -> steps.add(() -> place.cache().fillAfterTransaction(result, begun)));
+            }
+            changed.clear();
+            results.clear();
         }
-        // This is decided first, because the transaction's own evictions outdate nothing.
-        List<Change> changes = pending.all().stream()
-                .flatMap(change ->
-                        change.cache().isOutdated(change, begun) ? change.inDoubt().stream() : Stream.of(change))
-                .toList();
-        for (Change change : changes) {
-            Optional<Change> due = switch (how) {
-                case COMMITTED -> Optional.of(change);
-                case UNKNOWN -> change.inDoubt();
-                case ROLLED_BACK -> Optional.empty();
-            };
-            due.ifPresent(change.cache()::applyAfterTransaction);
-        }
+        steps.forEach(Runnable::run);
     }
 }

@@ -6,9 +6,10 @@ import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.row.KeyType;
-import io.throughline.spring.cache.CacheContext.Invocation;
-import io.throughline.spring.cache.Change.Kind;
+import io.throughline.spring.cache.CacheTransaction.Place;
+import io.throughline.spring.cache.CacheTransaction.Result;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +27,14 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
-/** A map of the grid as one of Spring's caches. Inside a transaction, its changes wait for the commit. Thread-safe. */
+/**
+ * A map of the grid as one of Spring's caches. It keeps two rules. Thread-safe.
+ *
+ * <ol>
+ *   <li>A computed result is stored only if this application has not changed its key since the method, or its transaction, began.
+ *   <li>An eviction takes place at once, and again when its transaction ends. A put in a transaction is such an eviction.
+ * </ol>
+ */
 final class GridCache implements Cache {
 
     private static final Logger LOG = LoggerFactory.getLogger(GridCache.class);
@@ -38,7 +47,7 @@ final class GridCache implements Cache {
     private final CacheValue values;
     private final CacheContext context;
     private final CacheMeters meters;
-    private final RecentEvictions evictions = new RecentEvictions();
+    private final RecentChanges changes = new RecentChanges();
 
     /** A monitor would pin a virtual thread while the application's method runs. */
     private final ConcurrentMap<Object, Lock> loading = new ConcurrentHashMap<>();
@@ -78,8 +87,7 @@ final class GridCache implements Cache {
     @Override
     public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
         Invocation call = reader();
-        return unwrapped(meters.counted(
-                read(keyOf(key), type == null ? call : new Invocation(Caller.reading(type), call.transaction()))));
+        return unwrapped(meters.counted(read(keyOf(key), type == null ? call : call.as(Caller.reading(type)))));
     }
 
     /** Side by side, callers in this application wait for the first one's result. A transaction's result is not theirs to see. */
@@ -118,10 +126,10 @@ final class GridCache implements Cache {
     public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
         Invocation call = reader();
         Object row = keyOf(key);
-        Change own = pending(row, call);
-        return own == null
-                ? rows.readAsync(row, call.caller()).thenApply(meters::counted)
-                : CompletableFuture.completedFuture(meters.counted(seen(own, call)));
+        call.noteLookUp();
+        return isPrivate(row, call)
+                ? CompletableFuture.completedFuture(meters.counted(seen(row, call)))
+                : rows.readAsync(row, call.caller()).thenApply(meters::counted);
     }
 
     @Override
@@ -134,20 +142,8 @@ final class GridCache implements Cache {
     }
 
     private <T> CompletionStage<T> writeAsync(Object key, T result, Invocation call) {
-        if (call.transaction() != null) {
-            // The transaction may have committed already, and the write then blocks.
-            return CompletableFuture.runAsync(() -> write(key, result, call), Thread::startVirtualThread)
-                    .thenApply(done -> result);
-        }
-        return values.stored(result, call.caller())
-                .map(value -> rows.putAsync(keyOf(key), value)
-                        .thenApplyAsync(
-                                done -> {
-                                    meters.puts().increment();
-                                    return result;
-                                },
-                                Thread::startVirtualThread))
-                .orElseGet(() -> CompletableFuture.completedFuture(result));
+        return CompletableFuture.runAsync(() -> write(key, result, call), Thread::startVirtualThread)
+                .thenApply(_ -> result);
     }
 
     @Override
@@ -156,15 +152,74 @@ final class GridCache implements Cache {
     }
 
     private void write(Object key, @Nullable Object result, Invocation call) {
-        boolean replaces = call.caller().replaces();
         Optional<Object> value = values.stored(result, call.caller());
-        if (value.isPresent()) {
-            // A transaction's result is older by its commit, so it must not replace what others have put meanwhile.
-            change(replaces || call.transaction() == null ? Kind.PUT : Kind.FILL, keyOf(key), value.get(), call);
-        } else if (replaces) {
-            // Otherwise the result that this one should replace would be served for ever.
-            change(Kind.EVICT, keyOf(key), null, call);
+        if (call.caller().replaces()) {
+            replace(keyOf(key), value.orElse(null), call);
+        } else if (value.isPresent() && !call.mayHaveReadRolledBackData()) {
+            fill(keyOf(key), value.get(), call);
         }
+    }
+
+    /** @param value null for a result that cannot be cached. The one that it should replace must go all the same. */
+    private void replace(Object row, @Nullable Object value, Invocation call) {
+        if (value == null || call.involvesTransaction()) {
+            evict(row, call);
+            if (value != null && !call.mayHaveReadRolledBackData()) {
+                var _ = keep(row, value, call, System.nanoTime());
+            }
+            return;
+        }
+        boolean stored = false;
+        try {
+            stored = store(row, changes.noteAfter(identity(row), call.since()), () -> putRow(row, value));
+        } finally {
+            // The grid may also refuse a result, for example for its size.
+            if (!stored) {
+                remove(row);
+            }
+        }
+    }
+
+    private void fill(Object row, Object value, Invocation call) {
+        CacheTransaction transaction = call.transaction();
+        if (transaction == null) {
+            var _ = store(row, call.since(), () -> putRow(row, value));
+        } else if (keep(row, value, call, call.since())) {
+            fillAfterTransaction(new Result(row, value, call.caller(), call.since()), transaction.begun());
+        }
+    }
+
+    /** Returns true if the call's transaction has committed already. */
+    private boolean keep(Object row, Object value, Invocation call, long since) {
+        CacheTransaction transaction = call.transaction();
+        return transaction != null
+                && transaction.keep(place(row), new Result(row, values.copy(value), call.caller(), since));
+    }
+
+    /**
+     * Writes a result unless its key has changed since a time. A change is noted before it is sent. So one that is noted after the
+     * second look reaches the row after this write.
+     *
+     * @return false if nothing was written
+     */
+    private boolean store(Object row, long since, Runnable write) {
+        Object identity = identity(row);
+        if (changes.includes(identity, since)) {
+            return false;
+        }
+        try {
+            write.run();
+        } finally {
+            if (changes.includes(identity, since)) {
+                remove(row);
+            }
+        }
+        return true;
+    }
+
+    private void putRow(Object row, Object value) {
+        rows.put(row, value);
+        meters.puts().increment();
     }
 
     @Override
@@ -173,16 +228,16 @@ final class GridCache implements Cache {
         Object row = keyOf(key);
         Optional<Object> value = values.stored(result, writer(result).caller());
         if (value.isPresent() && call.transaction() == null) {
-            return fill(row, value.get(), call.caller());
+            return putRowIfAbsent(row, value.get(), call.caller());
         }
         ValueWrapper present = read(row, call);
         if (present == null && value.isPresent()) {
-            change(Kind.FILL, row, value.get(), call);
+            fill(row, value.get(), call);
         }
         return present;
     }
 
-    private @Nullable ValueWrapper fill(Object row, Object value, Caller caller) {
+    private @Nullable ValueWrapper putRowIfAbsent(Object row, Object value, Caller caller) {
         ValueWrapper present = rows.putIfAbsent(row, value, caller);
         if (present == null) {
             meters.puts().increment();
@@ -193,7 +248,30 @@ final class GridCache implements Cache {
     /** Spring's {@code evictIfPresent} calls this too. */
     @Override
     public void evict(Object key) {
-        change(Kind.EVICT, keyOf(key), null, reader());
+        evict(keyOf(key), reader());
+    }
+
+    /** @param row null for the whole cache */
+    private void evict(@Nullable Object row, Invocation call) {
+        CacheTransaction transaction = call.transaction();
+        if (transaction != null) {
+            transaction.noteChange(place(row), row);
+        }
+        evictNow(row);
+    }
+
+    private void evictNow(@Nullable Object row) {
+        changes.note(row == null ? null : identity(row));
+        if (row == null) {
+            context.hazelcast().get().getMap(name).clear();
+        } else {
+            remove(row);
+        }
+    }
+
+    private void remove(Object row) {
+        rows.remove(row);
+        meters.evictions().increment();
     }
 
     /** Needs the members, as it has no fallback. Spring's {@code invalidate} calls this too. */
@@ -205,83 +283,44 @@ final class GridCache implements Cache {
                     + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
                     + " throughline.yaml, or evict the keys.");
         }
-        change(Kind.CLEAR, null, null, reader());
+        evict(null, reader());
     }
 
-    private void change(Kind kind, @Nullable Object row, @Nullable Object value, Invocation call) {
-        CacheTransaction transaction = call.transaction();
-        if (transaction == null) {
-            apply(new Change(this, kind, row, value, call.caller()));
-        } else {
-            transaction.add(
-                    row == null ? null : identity(row),
-                    new Change(this, kind, row, value == null ? null : values.copy(value), call.caller()));
-        }
+    /** @param row null for the whole cache */
+    void evictAfterTransaction(@Nullable Object row) {
+        afterTransaction(row, () -> evictNow(row), (handler, failure) -> {
+            if (row == null) {
+                handler.handleCacheClearError(failure, this);
+            } else {
+                handler.handleCacheEvictError(failure, this, row);
+            }
+        });
     }
 
-    @SuppressWarnings("NullAway") // Each kind has the parts that it needs.
-    void apply(Change change) {
-        switch (change.kind()) {
-            case FILL -> fill(change.key(), change.value(), change.caller());
-            case PUT, REFILL -> {
-                if (change.caller().replaces()) {
-                    evictions.note(identity(change.key()));
-                }
-                rows.put(change.key(), change.value());
-                meters.puts().increment();
-            }
-            case EVICT -> {
-                evictions.note(identity(change.key()));
-                rows.remove(change.key());
-                meters.evictions().increment();
-            }
-            case CLEAR -> {
-                evictions.note(null);
-                context.hazelcast().get().getMap(name).clear();
-            }
-        }
-    }
-
-    /** Tells whether this change would bring back a result that was evicted or replaced after that time of {@link RecentEvictions#now}. */
-    boolean isOutdated(Change change, long since) {
-        return (change.kind() == Kind.FILL || change.kind() == Kind.REFILL)
-                && change.key() != null
-                && evictions.includes(identity(change.key()), since);
+    /** The result is older by the commit, so it does not replace what another application has put meanwhile. */
+    void fillAfterTransaction(Result result, long begun) {
+        afterTransaction(
+                result.key(),
+                () -> store(result.key(), begun, () -> putRowIfAbsent(result.key(), result.value(), result.caller())),
+                (handler, failure) -> handler.handleCachePutError(failure, this, result.key(), result.value()));
     }
 
     /** The interceptor's call has long returned, so this passes a failure to the application's handler itself. */
-    @SuppressWarnings("NullAway") // Each kind has the parts that it needs.
-    void applyAfterTransaction(Change change) {
+    private void afterTransaction(
+            @Nullable Object row, Runnable change, BiConsumer<CacheErrorHandler, RuntimeException> onFailure) {
         try {
             try {
-                apply(change);
+                change.run();
             } catch (RuntimeException failure) {
-                evictInstead(change);
-                CacheErrorHandler handler = context.errors().get();
-                switch (change.kind()) {
-                    case FILL, REFILL, PUT -> handler.handleCachePutError(failure, this, change.key(), change.value());
-                    case EVICT -> handler.handleCacheEvictError(failure, this, change.key());
-                    case CLEAR -> handler.handleCacheClearError(failure, this);
-                }
+                onFailure.accept(context.errors().get(), failure);
             }
         } catch (RuntimeException unhandled) {
             LOG.error(
                     "cache '{}': a transaction has ended, but its change of {} has failed. The cache may keep an older result until"
                             + " you evict it.",
                     name,
-                    change.key() == null ? "all keys" : "the key '" + change.key() + "'",
+                    row == null ? "all keys" : "the key '" + row + "'",
                     unhandled);
-        }
-    }
-
-    /** The grid may refuse a result, for example for its size, and the one that it should replace would then be served for ever. */
-    private void evictInstead(Change change) {
-        if (change.kind() == Kind.PUT || change.kind() == Kind.REFILL) {
-            try {
-                apply(change.as(Kind.EVICT));
-            } catch (RuntimeException too) {
-                LOG.debug("cache '{}': the eviction after a failed put has failed too", name, too);
-            }
         }
     }
 
@@ -308,19 +347,30 @@ final class GridCache implements Cache {
         return keys.isSerialized() ? copies.bytes(row) : row;
     }
 
+    private Place place(@Nullable Object row) {
+        return new Place(this, row == null ? null : identity(row));
+    }
+
     private @Nullable ValueWrapper read(Object row, Invocation call) {
-        Change own = pending(row, call);
-        return own == null ? rows.read(row, call.caller()) : seen(own, call);
+        call.noteLookUp();
+        return isPrivate(row, call) ? seen(row, call) : rows.read(row, call.caller());
     }
 
-    private @Nullable Change pending(Object row, Invocation call) {
+    /** Tells whether the call's transaction sees another result than others do. */
+    private boolean isPrivate(Object row, Invocation call) {
         CacheTransaction transaction = call.transaction();
-        return transaction != null && transaction.isOpen() ? transaction.seen(this, identity(row)) : null;
+        if (transaction == null) {
+            return false;
+        }
+        Place place = place(row);
+        return transaction.hasChanged(place) || transaction.resultOf(place) != null;
     }
 
-    private @Nullable ValueWrapper seen(Change own, Invocation call) {
-        Object value = own.value();
-        return value == null ? null : values.found(values.copy(value), call.caller());
+    private @Nullable ValueWrapper seen(Object row, Invocation call) {
+        Result own = Objects.requireNonNull(call.transaction()).resultOf(place(row));
+        return own == null || changes.includes(identity(row), own.since())
+                ? null
+                : values.found(values.copy(own.value()), call.caller());
     }
 
     private Invocation reader() {

@@ -7,6 +7,7 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.spring.ThroughlineAutoConfiguration;
 import io.throughline.spring.ThroughlineProperties;
+import io.throughline.spring.transaction.SpringTransactions;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.Collection;
@@ -131,7 +132,7 @@ public class GridCacheAutoConfiguration {
     /** Keeps the methods' types when the application has its own {@code CachingConfigurer}, resolver or cache manager. */
     @Bean
     static TypedCacheInterceptor.Installer throughlineCacheInterceptorInstaller(BeanFactory beans) {
-        return new TypedCacheInterceptor.Installer(beans);
+        return new TypedCacheInterceptor.Installer(beans, SpringTransactions.ifPresent());
     }
 
     /** Does the same for what the installer cannot replace: AspectJ's aspect, and an application's subclass of the interceptor. */

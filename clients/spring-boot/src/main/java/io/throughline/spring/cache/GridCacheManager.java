@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.spring.ThroughlineProperties;
+import io.throughline.spring.transaction.SpringTransactions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ final class GridCacheManager implements GridCaches {
                 meters,
                 errors,
                 new ThreadLocal<>(),
-                SpringTransactions.follow(properties.cache().transactionAware()));
+                properties.cache().transactionAware() ? SpringTransactions.ifPresent() : null);
         maps.stream().filter(name -> !name.contains("*")).forEach(name -> caches.put(name, open(name)));
         checkTimes();
     }
@@ -134,7 +135,7 @@ final class GridCacheManager implements GridCaches {
     public Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
         return cache instanceof MethodCache || !serves(cache.getName())
                 ? cache
-                : new MethodCache(cache, context.currentMethod(), context.invocation(call));
+                : new MethodCache(cache, context.currentMethod(), context.begin(Caller.of(call)));
     }
 
     @Override

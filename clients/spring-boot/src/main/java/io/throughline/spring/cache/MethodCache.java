@@ -1,6 +1,5 @@
 package io.throughline.spring.cache;
 
-import io.throughline.spring.cache.CacheContext.Invocation;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
