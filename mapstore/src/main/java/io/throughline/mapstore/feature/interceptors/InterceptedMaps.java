@@ -82,7 +82,9 @@ public final class InterceptedMaps implements Feature {
         Predicate<String> stored = core.config().storedMaps();
         core.patches().install(Patch.INTERCEPTORS, hooks -> {
             hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null);
-            hooks.maps().wrapProxies(this::unmarkingPlainMaps);
+            if (core.config().tables().stream().anyMatch(GridMapConfig::isPlain)) {
+                hooks.maps().wrapProxies(this::unmarkingPlainMaps);
+            }
         });
     }
 
