@@ -75,6 +75,7 @@ abstract class TransactionsContract {
             return 1;
         }
 
+        @CacheEvict(cacheNames = CACHE, key = "#id", beforeInvocation = true)
         @CachePut(cacheNames = CACHE, key = "#id")
         public int saveSlowly(String id, Runnable meanwhile) {
             meanwhile.run();
@@ -109,6 +110,16 @@ abstract class TransactionsContract {
         @Cacheable(cacheNames = CACHE, key = "#id", sync = true)
         public int findOnce(String id, int balance) {
             return checked(balance);
+        }
+
+        @CacheEvict(cacheNames = CACHE, key = "#id", beforeInvocation = true)
+        public void close(String id, Runnable meanwhile) {
+            meanwhile.run();
+        }
+
+        @Cacheable(cacheNames = CACHE, key = "#id")
+        public CompletableFuture<Integer> findLater(String id, int balance) {
+            return CompletableFuture.completedFuture(checked(balance));
         }
 
         private static int checked(int balance) {
@@ -236,10 +247,10 @@ abstract class TransactionsContract {
             accounts.save(id, 999);
             assertThat(accounts.find(id, 1)).isEqualTo(999);
             accounts.close(id);
-            assertThat(List.of(accounts.find(id, 2), accounts.find(id, 3))).containsExactly(2, 2);
+            assertThat(List.of(accounts.find(id, 2), accounts.find(id, 3))).containsExactly(2, 3);
             accounts.closeAll();
             assertThat(List.of(accounts.findOnce(id, 4), accounts.findOnce(id, 5)))
-                    .containsExactly(4, 4);
+                    .containsExactly(4, 5);
             assertThat(cache.putIfAbsent(id + "new", 6)).isNull();
             assertThat(shared(id)).isNull();
         });
@@ -295,6 +306,9 @@ abstract class TransactionsContract {
 
         accounts.findSlowly(id, () -> accounts.save(id, 2));
         assertThat(shared(id)).isEqualTo(2);
+
+        accounts.saveSlowly(id, () -> {});
+        assertThat(shared(id)).as("its own eviction outdates nothing").isEqualTo(1);
 
         accounts.saveSlowly(id, () -> accounts.save(id, 3));
         assertThat(shared(id)).as("nobody knows which save came last").isNull();
@@ -442,7 +456,7 @@ abstract class TransactionsContract {
     @Test
     void a_change_that_fails_after_the_commit_fails_neither_the_transaction_nor_the_others() {
         committed(() -> {
-            assertThatThrownBy(() -> accounts.close("k".repeat(600))).hasMessageContaining("REFUSED");
+            accounts.save("k".repeat(600), 1);
             accounts.find(id + "read", 200);
         });
 
@@ -464,6 +478,7 @@ abstract class TransactionsContract {
 
             assertThat(List.of(checked.save(id, -1), checked.findOnce(id + "read", -2)))
                     .containsExactly(-1, -2);
+            assertThat(checked.findLater(id + "read", -4).join()).isEqualTo(-4);
             committed(() -> checked.save(id, -3));
             assertThat(shared(id)).isNull();
             assertThat(shared(id + "read")).isNull();
@@ -472,6 +487,14 @@ abstract class TransactionsContract {
             checked.save(id, 200);
             checked.findOnce(id + "read", 300);
             assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(null, 300);
+
+            checked.close(
+                    id,
+                    () -> CompletableFuture.runAsync(() -> accounts.find(id, 200))
+                            .join());
+            assertThat(shared(id))
+                    .as("what was read before the method's commit")
+                    .isNull();
         }
     }
 

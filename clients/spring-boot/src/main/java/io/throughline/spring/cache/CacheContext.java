@@ -2,7 +2,7 @@ package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.throughline.spring.transaction.InnerTransactions;
+import io.throughline.spring.transaction.MethodRun;
 import io.throughline.spring.transaction.SpringTransactions;
 import io.throughline.spring.transaction.Transaction;
 import java.util.function.Supplier;
@@ -25,17 +25,12 @@ record CacheContext(
     /** @param direct the caller, unless an annotated method is calling */
     Invocation invocation(Supplier<Caller> direct) {
         Invocation method = currentMethod.get();
-        return method == null ? begin(direct.get()) : method;
+        return method == null ? begin(direct.get(), new MethodRun()) : method;
     }
 
-    Invocation begin(Caller caller) {
-        if (transactions == null) {
-            return new Invocation(caller, null, null);
-        }
-        Transaction current = transactions.current();
+    Invocation begin(Caller caller, MethodRun run) {
+        Transaction current = transactions == null ? null : transactions.current();
         return new Invocation(
-                caller,
-                current == null ? null : (CacheTransaction) current.participant(CacheTransaction::new),
-                new InnerTransactions());
+                caller, current == null ? null : (CacheTransaction) current.participant(CacheTransaction::new), run);
     }
 }

@@ -52,10 +52,12 @@ final class CacheTransaction implements Transaction.Participant {
         return results.get(place);
     }
 
-    synchronized void noteChange(Place place, @Nullable Object key) {
+    /** Returns false if the transaction has ended, and so will not evict the place. */
+    synchronized boolean noteChange(Place place, @Nullable Object key) {
         if (open) {
             changed.put(place, key);
         }
+        return open;
     }
 
     /** Returns true if the transaction has committed already, and so will not store the result. */

@@ -126,7 +126,6 @@ final class GridCache implements Cache {
     public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
         Invocation call = reader();
         Object row = keyOf(key);
-        call.noteLookUp();
         return isPrivate(row, call)
                 ? CompletableFuture.completedFuture(meters.counted(seen(row, call)))
                 : rows.readAsync(row, call.caller()).thenApply(meters::counted);
@@ -155,7 +154,7 @@ final class GridCache implements Cache {
         Optional<Object> value = values.stored(result, call.caller());
         if (call.caller().replaces()) {
             replace(keyOf(key), value.orElse(null), call);
-        } else if (value.isPresent() && !call.mayHaveReadRolledBackData()) {
+        } else if (value.isPresent() && !call.run().hasRolledBackWrites()) {
             fill(keyOf(key), value.get(), call);
         }
     }
@@ -163,15 +162,15 @@ final class GridCache implements Cache {
     /** @param value null for a result that cannot be cached. The one that it should replace must go all the same. */
     private void replace(Object row, @Nullable Object value, Invocation call) {
         if (value == null || call.involvesTransaction()) {
-            evict(row, call);
-            if (value != null && !call.mayHaveReadRolledBackData()) {
+            evict(row, call, false);
+            if (value != null && !call.run().hasRolledBackWrites()) {
                 var _ = keep(row, value, call, System.nanoTime());
             }
             return;
         }
         boolean stored = false;
         try {
-            stored = store(row, changes.noteAfter(identity(row), call.since()), () -> putRow(row, value));
+            stored = store(row, changes.noteAfter(identity(row), call.run().since()), () -> putRow(row, value));
         } finally {
             // The grid may also refuse a result, for example for its size.
             if (!stored) {
@@ -183,9 +182,14 @@ final class GridCache implements Cache {
     private void fill(Object row, Object value, Invocation call) {
         CacheTransaction transaction = call.transaction();
         if (transaction == null) {
-            var _ = store(row, call.since(), () -> putRow(row, value));
-        } else if (keep(row, value, call, call.since())) {
-            fillAfterTransaction(new Result(row, value, call.caller(), call.since()), transaction.begun());
+            var _ = store(row, call.run().since(), () -> putRow(row, value));
+            return;
+        }
+        // The method may have read outside the transaction, and so have missed the transaction's change.
+        boolean missesChange = !call.caller().isDirect() && transaction.hasChanged(place(row));
+        if (!missesChange && keep(row, value, call, call.run().since())) {
+            fillAfterTransaction(
+                    new Result(row, value, call.caller(), call.run().since()), transaction.begun());
         }
     }
 
@@ -245,19 +249,36 @@ final class GridCache implements Cache {
         return present;
     }
 
-    /** Spring's {@code evictIfPresent} calls this too. */
     @Override
     public void evict(Object key) {
-        evict(keyOf(key), reader());
+        evict(keyOf(key), reader(), false);
     }
 
-    /** @param row null for the whole cache */
-    private void evict(@Nullable Object row, Invocation call) {
+    /** Spring calls this for {@code beforeInvocation}. The answer false means that it is unknown whether there was a result. */
+    @Override
+    public boolean evictIfPresent(Object key) {
+        evict(keyOf(key), reader(), true);
+        return false;
+    }
+
+    /**
+     * @param row null for the whole cache
+     * @param guaranteed whether the caller relies on the result being gone at once, which is how Spring evicts before a method runs
+     */
+    private void evict(@Nullable Object row, Invocation call, boolean guaranteed) {
         CacheTransaction transaction = call.transaction();
-        if (transaction != null) {
-            transaction.noteChange(place(row), row);
+        boolean repeats = transaction != null && transaction.noteChange(place(row), row);
+        if (guaranteed) {
+            call.run().afterOwnTransactions(() -> evictAfterTransaction(row));
         }
-        evictNow(row);
+        try {
+            evictNow(row);
+        } catch (RuntimeException failure) {
+            if (guaranteed || !repeats) {
+                throw failure;
+            }
+            LOG.debug("cache '{}': an eviction has failed, and is repeated when its transaction ends", name, failure);
+        }
     }
 
     private void evictNow(@Nullable Object row) {
@@ -274,16 +295,26 @@ final class GridCache implements Cache {
         meters.evictions().increment();
     }
 
-    /** Needs the members, as it has no fallback. Spring's {@code invalidate} calls this too. */
+    /** Needs the members, as it has no fallback. */
     @Override
     public void clear() {
+        clear(false);
+    }
+
+    @Override
+    public boolean invalidate() {
+        clear(true);
+        return false;
+    }
+
+    private void clear(boolean guaranteed) {
         // Otherwise the map's clear would leave the rows of all results that are not in memory.
         if (config.wholeMapCalls() != WholeMapCalls.STORED) {
             throw new UnsupportedOperationException("cache '" + name
                     + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
                     + " throughline.yaml, or evict the keys.");
         }
-        evict(null, reader());
+        evict(null, reader(), guaranteed);
     }
 
     /** @param row null for the whole cache */
@@ -352,7 +383,6 @@ final class GridCache implements Cache {
     }
 
     private @Nullable ValueWrapper read(Object row, Invocation call) {
-        call.noteLookUp();
         return isPrivate(row, call) ? seen(row, call) : rows.read(row, call.caller());
     }
 

@@ -34,6 +34,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -131,8 +132,13 @@ public class GridCacheAutoConfiguration {
 
     /** Keeps the methods' types when the application has its own {@code CachingConfigurer}, resolver or cache manager. */
     @Bean
-    static TypedCacheInterceptor.Installer throughlineCacheInterceptorInstaller(BeanFactory beans) {
-        return new TypedCacheInterceptor.Installer(beans, SpringTransactions.ifPresent());
+    static TypedCacheInterceptor.Installer throughlineCacheInterceptorInstaller(
+            BeanFactory beans, Environment environment) {
+        // The properties' bean must not be created this early.
+        boolean follows = Binder.get(environment)
+                .bind("throughline.cache.transaction-aware", Boolean.class)
+                .orElse(true);
+        return new TypedCacheInterceptor.Installer(beans, follows ? SpringTransactions.ifPresent() : null);
     }
 
     /** Does the same for what the installer cannot replace: AspectJ's aspect, and an application's subclass of the interceptor. */

@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.spring.ThroughlineProperties;
+import io.throughline.spring.transaction.MethodRun;
 import io.throughline.spring.transaction.SpringTransactions;
 import java.util.Collection;
 import java.util.List;
@@ -135,7 +136,8 @@ final class GridCacheManager implements GridCaches {
     public Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
         return cache instanceof MethodCache || !serves(cache.getName())
                 ? cache
-                : new MethodCache(cache, context.currentMethod(), context.begin(Caller.of(call)));
+                : new MethodCache(
+                        cache, context.currentMethod(), context.begin(Caller.of(call), MethodRun.intercepted()));
     }
 
     @Override

@@ -35,8 +35,8 @@ final class RecentChanges {
     long noteAfter(Object row, long since) {
         while (true) {
             long before = changed.get(slot(row));
-            boolean outdated = includes(row, since);
             long own = next(before);
+            boolean outdated = includes(row, since);
             if (changed.compareAndSet(slot(row), before, own)) {
                 return outdated ? since : origin + own + 1;
             }

@@ -1,6 +1,8 @@
 package io.throughline.spring.cache;
 
+import io.throughline.spring.transaction.MethodRun;
 import io.throughline.spring.transaction.SpringTransactions;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
@@ -35,6 +38,14 @@ final class TypedCacheInterceptor extends CacheInterceptor {
     protected Collection<? extends Cache> getCaches(
             CacheOperationInvocationContext<CacheOperation> call, CacheResolver resolver) {
         return super.getCaches(call, new TypedCacheResolver(caches.get(), resolver));
+    }
+
+    @Override
+    protected @Nullable Object execute(
+            CacheOperationInvoker invoker, Object target, Method method, Object[] arguments) {
+        MethodRun run = new MethodRun();
+        return run.<@Nullable Object>intercept(
+                () -> super.execute(() -> run.<@Nullable Object>run(invoker::invoke), target, method, arguments));
     }
 
     /** Replaces the interceptor of {@code @EnableCaching}. It has priority, so that it exists before any proxy asks for that bean. */

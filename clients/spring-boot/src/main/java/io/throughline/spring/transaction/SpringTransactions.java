@@ -18,6 +18,7 @@ public final class SpringTransactions {
     private final Class<?> manager;
     private final Class<?> configurable;
     private final Class<?> listener;
+    private final Method isReadOnly;
     private final Method isActual;
     private final Method isSynchronized;
     private final Method registered;
@@ -29,6 +30,8 @@ public final class SpringTransactions {
         this.manager = ClassUtils.resolveClassName(PACKAGE + "PlatformTransactionManager", loader);
         this.configurable = ClassUtils.resolveClassName(PACKAGE + "ConfigurableTransactionManager", loader);
         this.listener = ClassUtils.resolveClassName(PACKAGE + "TransactionExecutionListener", loader);
+        this.isReadOnly = ClassUtils.getMethod(
+                ClassUtils.resolveClassName(PACKAGE + "TransactionExecution", loader), "isReadOnly");
         this.isActual = ClassUtils.getMethod(thread, "isActualTransactionActive");
         this.isSynchronized = ClassUtils.getMethod(thread, "isSynchronizationActive");
         this.registered = ClassUtils.getMethod(thread, "getSynchronizations");
@@ -52,12 +55,13 @@ public final class SpringTransactions {
         ReflectionUtils.invokeMethod(
                 ClassUtils.getMethod(configurable, "addListener", listener),
                 bean,
-                Callbacks.implement(listener, (callback, _) -> {
+                Callbacks.implement(listener, (callback, arguments) -> {
                     if (callback.equals("afterBegin")) {
-                        InnerTransactions.noteBegin();
+                        MethodRun.noteBegin();
                         var _ = current();
-                    } else if (callback.equals("afterRollback")) {
-                        InnerTransactions.noteRollback();
+                    } else if (callback.equals("afterRollback")
+                            && !Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isReadOnly, arguments[0]))) {
+                        MethodRun.noteRollback();
                     }
                 }));
     }
