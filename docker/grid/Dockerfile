@@ -5,9 +5,10 @@ ARG JARS=compiled
 
 FROM ${BASE_IMAGE} AS jars-compiled
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends ca-certificates openjdk-25-jdk-headless
-# Debian's Maven is too old. Docker 20.10 does not know ADD --checksum.
-ADD https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz /tmp/maven.tar.gz
+    && apt-get install -y --no-install-recommends ca-certificates maven openjdk-25-jdk-headless
+# Debian's Maven is too old for the build, but can fetch a newer one.
+RUN mvn --batch-mode --no-transfer-progress dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=/tmp \
+    && mv /tmp/apache-maven-3.10.3-bin.tar.gz /tmp/maven.tar.gz
 RUN echo 'b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1  /tmp/maven.tar.gz' | sha256sum --check \
     && tar -xzf /tmp/maven.tar.gz -C /usr/local --strip-components=1
 WORKDIR /source
