@@ -19,6 +19,8 @@
     <spring-6.version>6.2.19</spring-6.version>
     <spring-7.version>7.1.1</spring-7.version>
     <kotlin.version>2.5.0</kotlin.version>
+    <narayana.version>7.3.4.Final</narayana.version>
+    <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <reactor.version>3.9.1</reactor.version>
     <!-- An old line with long-term support. The spares meet the application's own parts of Jackson, which may be newer but hardly older. -->
     <spare-jackson.version>2.18.13</spare-jackson.version>
@@ -50,6 +52,9 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>${narayana.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>${jboss-logging.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><scope>test</scope></dependency>
@@ -129,7 +134,7 @@
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-4.version}</version></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-hazelcast</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-cache</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
-                <additionalClasspathDependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-7.version}</version></additionalClasspathDependency>
+                <additionalClasspathDependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-7.version}</version></additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>
           </execution>

@@ -21,6 +21,9 @@ GRANT EXECUTE ON FUNCTION "${schema}".shrink_committed_batch TO "${member_role}"
 GRANT EXECUTE ON FUNCTION "${schema}".is_unserved_since_restore TO "${member_role}";
 -- Members end the sessions of senders that have stalled.
 GRANT EXECUTE ON FUNCTION "${schema}".waiting_senders, "${schema}".waiting_senders_as_owner TO "${member_role}";
+-- Applications that log in with the members' role keep their Spring caches with these.
+GRANT SELECT ON "${schema}".writable_schema TO "${member_role}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".own_eviction_intent, "${schema}".own_cleared_cache TO "${member_role}";
 
 -- Members and resilient clients write to users' own tables with these.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";

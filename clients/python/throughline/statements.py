@@ -155,7 +155,7 @@ INSERT INTO {{table}} AS row (<<map, >>key, partition, not_before, written_at)
 SELECT <<given.map, >>given.key, given.partition, given.deadline - 1, clock_timestamp()
 FROM {{given}} AS given (<<map, >>key, partition, deadline)
 WHERE given.deadline <= {_NOW} + %(max_skew)s AND {_MAY_SEAL}{_KNOWS_EXPIRY}
-ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
+ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = clock_timestamp()
 WHERE row.not_before < excluded.not_before"""
 
 SEAL_ONE = _SEAL.replace("{given}", "(VALUES (<<%(map)s::text, >>%(key)s::{key_type}, %(partition)s::smallint, %(deadline)s::bigint))")
@@ -198,7 +198,7 @@ SELECT <<given.map, >>given.key, given.partition, {{value}}, given.deadline, ARR
 FROM {{given}}
 WHERE {_MAY_WRITE}
 ON CONFLICT (<<map, >>key) DO UPDATE
-SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
+SET partition = excluded.partition, value = excluded.value, written_at = clock_timestamp(),
     not_before = excluded.not_before, attempts = {_REMEMBER}{_NEW_END}
 WHERE row.not_before < excluded.not_before
     AND (row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))

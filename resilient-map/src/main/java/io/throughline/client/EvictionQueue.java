@@ -32,6 +32,7 @@ final class EvictionQueue {
         /** What the writes that it stands for have done, in their order. */
         final List<RowChange> changes = new ArrayList<>(1);
 
+        boolean inOverlay;
         boolean hasFailed;
         long pauseEndNanos;
 

@@ -86,8 +86,13 @@ final class Invalidations {
 
     /** Also tells the map's listeners of a change, and then completes only when its {@linkplain Notices notice} has been answered. */
     CompletableFuture<Void> of(String map, Object key, @Nullable RowChange change) {
+        return of(map, key, change, true);
+    }
+
+    /** @param overlays false if this client need not read the key from its shard */
+    CompletableFuture<Void> of(String map, Object key, @Nullable RowChange change, boolean overlays) {
         int partition = dropNearCopyAndLocate(map, key);
-        CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition, change);
+        CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition, change, overlays);
         if (closed) {
             lost.report(map, LostEvictions.CLOSED);
         }
@@ -104,13 +109,15 @@ final class Invalidations {
         }
     }
 
-    private synchronized CompletableFuture<Void> enqueue(MapKey key, int partition, @Nullable RowChange change) {
+    private synchronized CompletableFuture<Void> enqueue(
+            MapKey key, int partition, @Nullable RowChange change, boolean overlays) {
         long now = System.nanoTime();
         UUID owner = evictor.ownerOf(partition);
         EvictionQueue queue = queueOf(owner);
         Eviction earlier = queue.waitingFor(key);
         if (earlier != null && earlier.canServeWriteOf(now)) {
             hold(earlier, change);
+            overlayIf(overlays, earlier);
             return earlier.told;
         }
         Eviction eviction = new Eviction(key, partition, now);
@@ -119,8 +126,7 @@ final class Invalidations {
             passToPartition(eviction);
             return CompletableFuture.completedFuture(null);
         }
-        overlay.evictionBegins(key.map(), key.key());
-        Stages.whenDone(eviction.told, (done, never) -> overlay.evictionEnds(key.map(), key.key()));
+        overlayIf(overlays, eviction);
         queue.add(eviction);
         sweepSoon();
         // Another thread sends, so that the other keys of the caller's batch can join the message.
@@ -128,6 +134,15 @@ final class Invalidations {
             sendingIsDue = later(Duration.ZERO, this::sendWaiting);
         }
         return eviction.told;
+    }
+
+    private void overlayIf(boolean wanted, Eviction eviction) {
+        if (wanted && !eviction.inOverlay) {
+            MapKey key = eviction.key;
+            eviction.inOverlay = true;
+            overlay.evictionBegins(key.map(), key.key());
+            Stages.whenDone(eviction.told, (done, never) -> overlay.evictionEnds(key.map(), key.key()));
+        }
     }
 
     private void hold(Eviction eviction, @Nullable RowChange change) {

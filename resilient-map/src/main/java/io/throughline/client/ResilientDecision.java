@@ -22,15 +22,38 @@ final class ResilientDecision {
     private final @Nullable SentAttempt attempt;
     private final Fallbacks fallbacks;
     private final Sending sinceCall;
+    private final boolean readsOwnWrite;
     private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
 
     /** @param attempt what was sent to a member before, and may still arrive */
     ResilientDecision(String map, DirectOperation operation, @Nullable SentAttempt attempt, Fallbacks fallbacks) {
+        this(map, operation, attempt, fallbacks, new Sending(fallbacks.config().directTimeout()), true);
+    }
+
+    /**
+     * A Spring cache's writes take no room in the queue from single calls, so they cannot have an eviction refused.
+     *
+     * @param readsOwnWrite false if this client may go on reading the key from its member, which costs the shard less
+     */
+    static ResilientDecision ofCache(
+            String map, DirectOperation operation, Fallbacks fallbacks, boolean readsOwnWrite) {
+        Sending ofMany = new Sending(fallbacks.config().directTimeout(), true);
+        return new ResilientDecision(map, operation, null, fallbacks, ofMany, readsOwnWrite);
+    }
+
+    private ResilientDecision(
+            String map,
+            DirectOperation operation,
+            @Nullable SentAttempt attempt,
+            Fallbacks fallbacks,
+            Sending sinceCall,
+            boolean readsOwnWrite) {
         this.map = map;
         this.operation = operation;
         this.attempt = attempt;
         this.fallbacks = fallbacks;
-        this.sinceCall = new Sending(fallbacks.config().directTimeout());
+        this.sinceCall = sinceCall;
+        this.readsOwnWrite = readsOwnWrite;
     }
 
     CompletableFuture<DirectOutcome> start() {
@@ -51,7 +74,9 @@ final class ResilientDecision {
             } else if (outcome.applied()) {
                 tellTheCache(turn, outcome, fallbacks.quick(sending.turnNanos()));
             } else {
-                fallbacks.overlay().add(map, operation.key());
+                if (readsOwnWrite) {
+                    fallbacks.overlay().add(map, operation.key());
+                }
                 result.complete(outcome);
             }
         });
@@ -59,7 +84,8 @@ final class ResilientDecision {
     }
 
     private void tellTheCache(Turn turn, DirectOutcome outcome, boolean shardWasQuick) {
-        CompletableFuture<Void> told = fallbacks.invalidations().of(map, operation.key(), operation.change());
+        CompletableFuture<Void> told =
+                fallbacks.invalidations().of(map, operation.key(), operation.change(), readsOwnWrite);
         Permit permit =
                 turn.skipsMember() ? null : fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
         if (permit == null) {

@@ -17,10 +17,13 @@ import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.access.ClientLogin;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.access.StorageQuestion;
+import io.throughline.mapstore.internal.CacheStore;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -120,6 +123,12 @@ public final class ResilientGrid implements AutoCloseable {
     /** Opens a map whose reads fail for an object that does not pass a check of its bytes. The Spring Boot starter calls this by reflection. */
     <K, V> ResilientKeyedMap<K, V> checkedMap(String name, Class<K> keyType, BiPredicate<byte[], Object> fits) {
         return new ResilientKeyedMap<>(hazelcast, name, rows(name, keyType), fallbacks, fits);
+    }
+
+    /** Starts to keep an application's Spring caches. The starter calls this by reflection too, and closes the result first. */
+    CacheStore cacheStore(Predicate<String> isCache) {
+        return new ResilientCaches(
+                shards, fallbacks, name -> Serialization.of(hazelcast, hazelcast.getMap(name)), isCache);
     }
 
     /** A member is asked first, so that a table is not looked up for a user who may not read it. */

@@ -214,6 +214,20 @@ class ApplicationTest {
         }
     }
 
+    @Nested
+    class InOtherTransactions extends OtherTransactionsContract {
+        InOtherTransactions() {
+            super(grid);
+        }
+    }
+
+    @Nested
+    class BesideAnotherApplication extends TwoApplicationsContract {
+        BesideAnotherApplication() throws SQLException {
+            super(grid);
+        }
+    }
+
     @Test
     void a_synchronized_method_runs_without_a_monitor_that_would_pin_a_virtual_thread() {
         Cache cache =

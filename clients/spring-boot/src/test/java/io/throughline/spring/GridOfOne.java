@@ -1,11 +1,14 @@
 package io.throughline.spring;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.users.UserRight;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.TemporaryFolder;
 import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
@@ -60,7 +63,8 @@ final class GridOfOne implements AutoCloseable {
                   near: {value-format: text}
                   prices: {value-format: json}
                   "codes-*": {value-format: json, entry-ttl: row, whole-map-calls: stored, schema: codes}
-                  "trips-*": {key-format: any, value-format: any}
+                  "trips-*": {key-format: any, value-format: any, schema: trips}
+                  plain: {semantics: plain, key-format: any, value-format: any}
                 """.formatted(
                         shards.secrets().application(),
                         shards.secrets().owner(),
@@ -98,6 +102,30 @@ final class GridOfOne implements AutoCloseable {
 
     ConfigurableApplicationContext member() {
         return member;
+    }
+
+    /** Returns the arguments of a {@link Bank}, which keeps its table in another database of the shard. */
+    String[] bankArguments() throws SQLException {
+        try (Connection connection = shards.connect(shards.shard("shard-1").primary(), "postgres")) {
+            Queries.execute(connection, "CREATE TABLE IF NOT EXISTS account (id bigint PRIMARY KEY, balance bigint)");
+        }
+        return new String[] {
+            "--throughline.cache.maps=codes-*,trips-*,plain,numbered",
+            "--bank.url=jdbc:postgresql://" + String.join(",", shards.hosts("shard-1"))
+                    + "/postgres?targetServerType=primary",
+            "--bank.password=" + PasswordFile.read(shards.secrets().postgres()).value()
+        };
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Connection connection = shards.connect(shards.shard("shard-1").primary())) {
+            Queries.execute(connection, sql);
+        }
+    }
+
+    void awaitNoIntents() {
+        await().until(() -> one("SELECT id FROM throughline.eviction_intent WHERE map <> ?", "")
+                .equals("no row"));
     }
 
     /** The row's value as text; "no row" where there is none. */

@@ -11,6 +11,8 @@ import io.throughline.spring.ApplicationTest.ClientApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +79,32 @@ class SecureApplicationTest {
                         .applied())
                 .isTrue();
         assertThat(ApplicationTest.health(grid.member())).isEqualTo("UP {members=1}");
+    }
+
+    @Test
+    void a_user_keeps_its_own_caches_and_reaches_no_others() throws SQLException {
+        grid.execute(
+                "INSERT INTO throughline.eviction_intent VALUES (gen_random_uuid(), 'words', 'words', 'k', now())");
+        try (ConfigurableApplicationContext application = client(PASSWORD, "2m")) {
+            Cache cache = Objects.requireNonNull(
+                    application.getBean(CacheManager.class).getCache("codes-b"));
+            cache.get("key", () -> "value");
+            assertThat(cache.get("key", String.class)).isEqualTo("value");
+
+            grid.execute(
+                    "INSERT INTO throughline.eviction_intent VALUES (gen_random_uuid(), 'codes', 'codes-b', NULL, now())");
+            await().until(() -> cache.get("key") == null);
+        }
+
+        grid.execute("SET ROLE shop; DELETE FROM throughline.own_eviction_intent");
+        assertThat(grid.one("SELECT key FROM throughline.eviction_intent WHERE map = ?", "words"))
+                .isEqualTo("k");
+        for (String write : List.of(
+                "own_eviction_intent VALUES (gen_random_uuid(), 'words', 'words', NULL, now())",
+                "own_cleared_cache VALUES ('words', 'words', 'infinity')")) {
+            assertThatThrownBy(() -> grid.execute("SET ROLE shop; INSERT INTO throughline." + write))
+                    .hasMessageContaining("violates check option");
+        }
     }
 
     @Test

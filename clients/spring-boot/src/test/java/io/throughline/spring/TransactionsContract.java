@@ -96,7 +96,7 @@ abstract class TransactionsContract {
 
     @EnableAutoConfiguration
     @EnableCaching(proxyTargetClass = true)
-    @Import(Accounts.class)
+    @Import({Accounts.class, Manager.class})
     static class Application {}
 
     /** Each method has a transaction of its own, and gives it up if the balance is negative. */
@@ -189,7 +189,7 @@ abstract class TransactionsContract {
         public void releaseSavepoint(Object savepoint) {}
     }
 
-    private final Manager manager = new Manager();
+    private final Manager manager;
     private final GridOfOne grid;
     private final ConfigurableApplicationContext application;
     private final Accounts accounts;
@@ -200,6 +200,7 @@ abstract class TransactionsContract {
         this.grid = grid;
         application = grid.run(Application.class, "--throughline.cache.maps=" + CACHE);
         accounts = application.getBean(Accounts.class);
+        manager = application.getBean(Manager.class);
         cache = Objects.requireNonNull(application.getBean(CacheManager.class).getCache(CACHE));
     }
 
@@ -512,6 +513,17 @@ abstract class TransactionsContract {
 
             assertThat(List.of(id, id + "read")).map(this::shared).containsExactly(null, 1);
         }
+    }
+
+    @Test
+    void a_transaction_whose_start_is_unknown_evicts_but_stores_nothing() {
+        new TransactionTemplate(new Manager()).executeWithoutResult(_ -> {
+            accounts.find(id + "read", 1);
+            accounts.close(id);
+            CompletableFuture.runAsync(() -> accounts.find(id, 100)).join();
+        });
+
+        assertThat(List.of(id, id + "read")).map(this::shared).containsOnlyNulls();
     }
 
     @Test

@@ -34,8 +34,8 @@ class OutdatedSchemaTest {
     /** Like a restore, this also ends all sessions. */
     private static void undoLastMigration(GridDatabase database) {
         database.execute("shard-1", """
-                DROP FUNCTION throughline.is_unserved_since_restore;
-                DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 15""");
+                DROP VIEW throughline.own_cleared_cache;
+                DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 16""");
         database.execute("shard-1", """
                 SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity
                 WHERE datname = current_database() AND usename = 'throughline'""");

@@ -41,8 +41,13 @@ public final class GroupGrants {
             WHERE (nspname = 'throughline' OR nspname = ANY (schemas)) AND has_schema_privilege(to_regrole(users), oid, 'USAGE') IS NOT TRUE
             UNION ALL
             SELECT format('GRANT SELECT ON throughline.%I TO %s', relname, users) FROM given, pg_class
-            WHERE relnamespace = to_regnamespace('throughline') AND relname IN ('grid', 'shard_map', 'compact_schema', 'intercepted_map')
+            WHERE relnamespace = to_regnamespace('throughline')
+              AND relname IN ('grid', 'shard_map', 'compact_schema', 'intercepted_map', 'writable_schema')
               AND has_table_privilege(to_regrole(users), oid, 'SELECT') IS NOT TRUE
+            UNION ALL
+            SELECT format('GRANT SELECT, INSERT, UPDATE, DELETE ON throughline.%I TO %s', relname, users) FROM given, pg_class
+            WHERE relnamespace = to_regnamespace('throughline') AND relname IN ('own_eviction_intent', 'own_cleared_cache')
+              AND has_table_privilege(to_regrole(users), oid, 'DELETE') IS NOT TRUE
             UNION ALL
             SELECT format('GRANT EXECUTE ON FUNCTION throughline.%I TO %s', proname, users) FROM given, functions
             WHERE proname IN ('refuse_new_key', 'may_guard', 'wal_senders', 'taken_attempts', 'is_unserved_since_restore')

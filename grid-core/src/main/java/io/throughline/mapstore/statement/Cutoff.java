@@ -3,6 +3,7 @@ package io.throughline.mapstore.statement;
 import static io.throughline.mapstore.table.SqlTerms.NOW;
 
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,8 +39,9 @@ public record Cutoff(long millis) {
     static final String FAIL_IF_MISSED =
             "current_setting(CASE WHEN %s > ? THEN '%s' ELSE 'work_mem' END)".formatted(NOW, MISSED);
 
-    private static final String CHECK =
-            "SELECT %s FROM pg_advisory_xact_lock_shared(%s + ?)".formatted(FAIL_IF_MISSED, FIRST_KEY);
+    /** Its first column is the shard's time after the writes. */
+    private static final String CHECK = "SELECT %s, %s FROM pg_advisory_xact_lock_shared(%s + ?)"
+            .formatted(SqlTerms.NOW_MICROS, FAIL_IF_MISSED, FIRST_KEY);
 
     /**
      * pg_locks shows a bigint key as its two halves, with an objsubid of 1. Any role can take any advisory lock, so only the sessions

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxClockSkew how far ahead of the shard's clock a deadline may be
  * @param holdsPartition whether the write first makes sure that the shard serves the row until the commit
+ * @param clock hears the shard's time after the writes, in microseconds since 1970
  */
-public record DirectStatement(Duration maxClockSkew, CommitGuard guard, TimeLimit limit, boolean holdsPartition) {
+public record DirectStatement(
+        Duration maxClockSkew, CommitGuard guard, TimeLimit limit, boolean holdsPartition, LongConsumer clock) {
 
     public DirectStatement(Duration maxClockSkew, CommitGuard guard) {
-        this(maxClockSkew, guard, TimeLimit.NONE, false);
+        this(maxClockSkew, guard, TimeLimit.NONE, false, _ -> {});
     }
 
     /**
@@ -117,6 +120,11 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, TimeLimi
                         row.getLong(5)));
             }
         }
+        statement.getMoreResults();
+        try (ResultSet cutoff = statement.getResultSet()) {
+            cutoff.next();
+            clock.accept(cutoff.getLong(1));
+        }
         // Without a seal, a write that its row has not taken has changed nothing.
         boolean changed = rows.stream().anyMatch(Row::taken) || copies.stream().anyMatch(DirectCopy::seal);
         boolean durable = changed && obstacle == Obstacle.NONE && isDurable(statement);
@@ -135,7 +143,6 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, TimeLimi
     }
 
     private boolean isDurable(PreparedStatement statement) throws SQLException {
-        statement.getMoreResults(); // the cutoff
         statement.getMoreResults(); // SET CONSTRAINTS
         limit.lift().skipToLastResult(statement);
         statement.getMoreResults(); // COMMIT

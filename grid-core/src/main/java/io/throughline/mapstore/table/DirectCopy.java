@@ -9,8 +9,13 @@ import io.throughline.mapstore.attempt.Attempt;
  * @param seal whether such copies may still arrive. None of them can take effect once this one has committed, whatever becomes of the write.
  * @param forgottenFrom nothing is written if the oldest operation that the row remembers was taken at this time or later, because an
  *     earlier copy may have been taken before it and then forgotten
+ * @param read matters only for a fill
  */
-public record DirectCopy(DirectWrite write, long deadline, boolean seal, long forgottenFrom) {
+public record DirectCopy(DirectWrite write, long deadline, boolean seal, long forgottenFrom, ReadTime read) {
+
+    public DirectCopy(DirectWrite write, long deadline, boolean seal, long forgottenFrom) {
+        this(write, deadline, seal, forgottenFrom, ReadTime.UNKNOWN);
+    }
 
     public RowWrite row() {
         return new RowWrite(write.address(), write.value(), new Attempt(deadline, write.id()));

@@ -35,10 +35,16 @@ public record DirectWrite(
         PUT,
         REMOVE,
         PUT_IF_ABSENT,
-        REPLACE;
+        REPLACE,
+        /** A Spring cache's put, unless the row was written or the map cleared after a {@link ReadTime}. */
+        FILL;
 
         public boolean conditional() {
-            return this == PUT_IF_ABSENT || this == REPLACE;
+            return this != PUT && this != REMOVE;
+        }
+
+        public boolean sharesCommits() {
+            return this != PUT_IF_ABSENT && this != REPLACE;
         }
 
         public Verb verb() {

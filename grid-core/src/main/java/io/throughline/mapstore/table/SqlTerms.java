@@ -6,6 +6,9 @@ public final class SqlTerms {
     /** Milliseconds since 1970 on the shard's clock. */
     public static final String NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
 
+    /** The same in microseconds, which is how exact a row's {@code written_at} is. */
+    public static final String NOW_MICROS = "(extract(epoch FROM clock_timestamp()) * 1000000)::bigint";
+
     /** The condition of every write. The guard at the start of the transaction sets it, and it is false if the writer has no row. */
     public static final String MAY_WRITE = "current_setting('throughline.may_write', true) = 'true'";
 

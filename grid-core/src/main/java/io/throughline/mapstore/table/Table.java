@@ -287,7 +287,7 @@ public interface Table {
          * their order: whether the row has taken this write, the latest deadline that it has seen, its value, the operations that it
          * remembers, and the shard's time.
          *
-         * @param copies one conditional write, or writes of one other kind with distinct keys in ascending order
+         * @param copies one write, or writes of one kind that shares commits, with distinct keys in ascending order
          */
         Sql write(List<DirectCopy> copies, Duration maxClockSkew);
     }

@@ -271,7 +271,7 @@ class StatementVectorsTest {
         List<Key> keys = List.of(row.key());
 
         RowAddress other = RowAddress.of(Verb.PUT, table, key(table, 6), 9, "shard-1");
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : List.of(Kind.PUT, Kind.REMOVE, Kind.PUT_IF_ABSENT, Kind.REPLACE)) {
             DirectWrite write = new DirectWrite(
                     kind,
                     row,

@@ -132,6 +132,11 @@ final class ClientShards implements AutoCloseable {
         listener.run();
     }
 
+    /** Returns the {@link System#nanoTime} at which this client learned of the routes that it follows. */
+    long routesSinceNanos() {
+        return view.sinceNanos();
+    }
+
     Collection<DirectShard> all() {
         return view.shards().values();
     }

@@ -82,6 +82,10 @@ public final class DirectGrid implements AutoCloseable {
         return rights != null;
     }
 
+    public CacheShards cacheShards() {
+        return new CacheShards(shards, config.fallback().directTimeout());
+    }
+
     public List<String> shards() {
         return shards.all().stream().map(DirectShard::name).toList();
     }

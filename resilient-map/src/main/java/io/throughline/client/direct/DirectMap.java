@@ -32,6 +32,10 @@ public final class DirectMap {
         this.grid = grid;
     }
 
+    public Table table() {
+        return table;
+    }
+
     public boolean hasSerializedKeys() {
         return table.keyType().isSerialized();
     }
@@ -91,6 +95,13 @@ public final class DirectMap {
         return write(Kind.REPLACE, key, given(value), given(expected));
     }
 
+    /** @param readNanos the {@link System#nanoTime} after which a write of the row, or a clear of its cache, keeps this value out */
+    public DirectOperation fill(Object key, Object value, @Nullable Duration ttl, long readNanos) {
+        DirectOperation fill = write(Kind.FILL, key, given(value), null, ttl);
+        fill.wasReadAt(readNanos);
+        return fill;
+    }
+
     public DirectRead read(Object key) {
         RowAddress row = address(Verb.LOAD, key);
         return new DirectRead(row, grid.shardOf(table, row.partition()).reads(table));
@@ -128,7 +139,7 @@ public final class DirectMap {
         return kind.conditional() ? random | 1 : random & ~1;
     }
 
-    private RowAddress address(Verb verb, Object key) {
+    RowAddress address(Verb verb, Object key) {
         Objects.requireNonNull(key, "the key is null");
         if (!table.keyType().javaType().isInstance(key)) {
             // It has no partition here. Only a caller that has defeated the compiler's check of K can bring one.

@@ -33,6 +33,7 @@ public final class DirectOperation {
     /** An operation with a higher number was first sent after this one's turn had begun. */
     private volatile long number = MADE.incrementAndGet();
 
+    private volatile long readNanos;
     private volatile @Nullable DirectOperation earlier;
     private volatile @Nullable PendingWrite started;
 
@@ -44,6 +45,14 @@ public final class DirectOperation {
     /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
     public Object key() {
         return Serialization.forHazelcast(write.address().key().toObject());
+    }
+
+    public String printedKey() {
+        return write.address().key().text();
+    }
+
+    void wasReadAt(long nanos) {
+        readNanos = nanos;
     }
 
     /** Returns the time to live to give to Hazelcast with an attempt, or 0 if the entry is permanent. */
@@ -105,6 +114,7 @@ public final class DirectOperation {
      */
     public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
         PendingWrite pending = new PendingWrite(write, number, shard, new Copies(attempt).on(shard.clock()), sending);
+        pending.wasReadAt(readNanos);
         if (attempt != null) {
             // Only a wrong clock gives an attempt a deadline beyond both timeouts. Either may be the longer one.
             long ofAttempt = attempt.attempt().deadline() - attempt.sentAt();
@@ -127,7 +137,7 @@ public final class DirectOperation {
         PendingWrite pending = started;
         boolean hadEntry = pending == null || pending.hadEntry();
         RowChange.Kind kind = switch (write.kind()) {
-            case PUT -> hadEntry ? RowChange.Kind.UPDATED : RowChange.Kind.ADDED;
+            case PUT, FILL -> hadEntry ? RowChange.Kind.UPDATED : RowChange.Kind.ADDED;
             case PUT_IF_ABSENT -> RowChange.Kind.ADDED;
             case REPLACE -> RowChange.Kind.UPDATED;
             case REMOVE -> hadEntry ? RowChange.Kind.REMOVED : null;

@@ -16,6 +16,7 @@ import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.PartitionChecks;
+import io.throughline.mapstore.table.ReadTime;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.table.ValueWatchers;
@@ -97,7 +98,9 @@ final class DirectSender {
             if (keys.isEmpty()) {
                 return Result.ANSWERED;
             }
-            if (keys.stream().anyMatch(KeyWrites::hasSeveral) && maySkip(connection, table)) {
+            if (!first.kind().conditional()
+                    && keys.stream().anyMatch(KeyWrites::hasSeveral)
+                    && maySkip(connection, table)) {
                 long latest = shard.now() + maxClockSkew.toMillis();
                 keys.forEach(key -> key.skipToNewest(latest));
             }
@@ -240,7 +243,8 @@ final class DirectSender {
                 write.write(),
                 deadline,
                 copies.mayArrive(),
-                Verdict.forgottenFrom(copies.firstSent() - spread.behind()));
+                Verdict.forgottenFrom(copies.firstSent() - spread.behind()),
+                write.write().kind() == DirectWrite.Kind.FILL ? shard.timeOf(write.readNanos()) : ReadTime.UNKNOWN);
     }
 
     private void follow(Verdict verdict, PendingWrite pending, DirectReply reply, long deadline) {

@@ -12,17 +12,22 @@ import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.DirectStatement;
+import io.throughline.mapstore.statement.DurableStatement;
 import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.PartitionChecks;
+import io.throughline.mapstore.table.ReadTime;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +40,7 @@ final class DirectShard implements AutoCloseable {
     private final MeterRegistry meters;
     private final VerifiedPrimary primary;
     private final ShardClock clock;
+    private final ClockHistory history = new ClockHistory();
     private final ShardPool pool;
     private final StandbyReads standbys;
     private final Map<String, TableReads> reads = new ConcurrentHashMap<>();
@@ -92,7 +98,59 @@ final class DirectShard implements AutoCloseable {
     }
 
     DirectStatement statement(TimeLimit limit, boolean holdsPartition) {
-        return new DirectStatement(config.attempts().maxClockSkew(), guard, limit, holdsPartition);
+        long asked = System.nanoTime();
+        return new DirectStatement(
+                config.attempts().maxClockSkew(),
+                guard,
+                limit,
+                holdsPartition,
+                micros -> history.note(micros, asked, System.nanoTime()));
+    }
+
+    /**
+     * Converts the {@link System#nanoTime} at which a fill's value began to be read. That is of no use if the row may have had another shard's
+     * clock since, or if the tombstone of a later change may be purged before the fill arrives.
+     */
+    ReadTime timeOf(long readNanos) {
+        long now = System.nanoTime();
+        Duration oldest = config.attempts()
+                .tombstoneRetention()
+                .minus(config.connections().socketTimeout().multipliedBy(2));
+        return readNanos - shards.routesSinceNanos() < 0 || now - readNanos > oldest.toNanos()
+                ? ReadTime.UNKNOWN
+                : history.timeOf(readNanos, now);
+    }
+
+    void readClock() throws SQLException {
+        var _ = ask(connection -> {
+            long asked = System.nanoTime();
+            long micros = Sql.of("SELECT " + SqlTerms.NOW_MICROS).number(connection);
+            history.note(micros, asked, System.nanoTime());
+            return micros;
+        });
+    }
+
+    interface Question<T> {
+        T on(Connection connection) throws SQLException;
+    }
+
+    <T> T ask(Question<T> question) throws SQLException {
+        try (ShardConnection connection = pool.connect()) {
+            try {
+                return question.on(connection.jdbc());
+            } catch (SQLException failure) {
+                connection.endFailedRead(failure);
+                throw failure;
+            }
+        }
+    }
+
+    /** Writes to one of the grid's own tables, and throws unless the commit is durable. */
+    void writeDurably(String table, Sql rows) throws SQLException {
+        Optional<String> doubt = ask(connection -> new DurableStatement(guard, table).write(connection, rows));
+        if (doubt.isPresent()) {
+            throw new SQLException(doubt.get());
+        }
     }
 
     String name() {

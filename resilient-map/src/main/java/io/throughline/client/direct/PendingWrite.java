@@ -28,6 +28,7 @@ final class PendingWrite {
     private boolean hadTurn;
     private boolean atFault;
     private boolean suspect;
+    private long readNanos;
     private long lockMetNanos;
     private int setbacks;
     private long lastArrivalNanos = System.nanoTime();
@@ -52,6 +53,15 @@ final class PendingWrite {
             write = respelled;
         }
         return respelled != null;
+    }
+
+    /** Returns the {@link System#nanoTime} at which a fill's value began to be read. */
+    long readNanos() {
+        return readNanos;
+    }
+
+    void wasReadAt(long nanos) {
+        readNanos = nanos;
     }
 
     Key key() {

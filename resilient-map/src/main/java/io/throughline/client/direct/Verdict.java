@@ -128,6 +128,8 @@ enum Verdict {
     private static boolean holds(DirectWrite write, @Nullable Object column) {
         return switch (write.kind()) {
             case PUT, REMOVE -> true;
+            // A row that was changed stays changed.
+            case FILL -> false;
             case PUT_IF_ABSENT -> column == null;
             case REPLACE -> column != null && InterceptedRows.holds(column, write.expected());
         };

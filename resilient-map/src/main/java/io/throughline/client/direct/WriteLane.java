@@ -26,10 +26,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A client's direct writes on one shard.
  *
  * <p><b>A fallback must be cheaper than a put</b>, or overload feeds itself. A commit costs about the same whatever its size. So the puts
- * of a map share commits, and so do its removes: while one batch commits, the next one collects in its {@link WriteQueue}.
+ * of a map share commits, and so do its removes and its fills: while one batch commits, the next one collects in its {@link WriteQueue}.
  *
  * <p><b>A row harms only itself.</b> A batch has a short time limit. If it fails, its parts are sent beside the queue, until single rows are
- * left. Those go on alone, as conditional writes do from the start. A row that is locked or slow then has the side threads and a queue limit
+ * left. Those go on alone, as other conditional writes do from the start. A row that is locked or slow then has the side threads and a queue limit
  * of its own, and later writes of its key join it there.
  *
  * <p>No thread sleeps between two tries, and writes leave one connection to the reads. Thread-safe.
@@ -120,7 +120,7 @@ final class WriteLane {
     private void add(PendingWrite write) {
         write.isOn(shard);
         write.countIn(write.isOfMany() ? ofMany : single);
-        if (write.write().kind().conditional() || write.refusal() != null) {
+        if (!write.write().kind().sharesCommits() || write.refusal() != null) {
             later(threads, 0, () -> alone(write, new Backoff()));
             return;
         }

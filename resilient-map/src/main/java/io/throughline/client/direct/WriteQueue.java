@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The puts, or the removes, of one map that wait for a batch on one shard. One batch is due or under way at a time. Thread-safe. */
+/** The writes of one kind and map that wait for a batch on one shard. One batch is due or under way at a time. Thread-safe. */
 final class WriteQueue {
 
     /** A batch holds the locks on its rows until it commits, and must end well within its time limit. */

@@ -4,7 +4,6 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.spring.transaction.MethodRun;
 import io.throughline.spring.transaction.SpringTransactions;
-import io.throughline.spring.transaction.Transaction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -29,8 +28,6 @@ record CacheContext(
     }
 
     Invocation begin(Caller caller, MethodRun run) {
-        Transaction current = transactions == null ? null : transactions.current();
-        return new Invocation(
-                caller, current == null ? null : (CacheTransaction) current.participant(CacheTransaction::new), run);
+        return new Invocation(caller, Invocation.of(transactions == null ? null : transactions.current()), run, false);
     }
 }

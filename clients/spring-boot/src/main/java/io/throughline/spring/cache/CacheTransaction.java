@@ -1,11 +1,13 @@
 package io.throughline.spring.cache;
 
+import io.throughline.spring.cache.Changes.Change;
+import io.throughline.spring.cache.Changes.Place;
 import io.throughline.spring.transaction.Transaction;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,57 +17,70 @@ import org.jspecify.annotations.Nullable;
  */
 final class CacheTransaction implements Transaction.Participant {
 
-    /** @param row equal for the same row, or null for the whole cache */
-    record Place(GridCache cache, @Nullable Object row) {}
-
     /**
      * @param key as the cache's map takes it
      * @param value as the cache's map takes it
-     * @param since the {@link System#nanoTime} from which a change of its key outdates it
+     * @param since the {@link System#nanoTime} from which a change of its key outdates it for this transaction
      */
-    record Result(Object key, Object value, Caller caller, long since) {}
+    record Result(Place place, Object key, Object value, long since) {}
 
-    private final long begun;
+    /** Its snapshot, and the entities that it has loaded, may be as old as this {@link System#nanoTime}. */
+    private final OptionalLong begun;
 
-    /** The key of each place, as its map takes it. */
-    private final Map<Place, @Nullable Object> changed = new LinkedHashMap<>();
-
+    private final Changes changes = new Changes();
     private final Map<Place, Result> results = new HashMap<>();
     private boolean open = true;
     private boolean committed;
 
-    CacheTransaction(long begun) {
+    CacheTransaction(OptionalLong begun) {
         this.begun = begun;
     }
 
-    /** Returns the {@link System#nanoTime} of its start. Its snapshot, and the entities that it has loaded, may be that old. */
-    long begun() {
-        return begun;
-    }
-
     /** Tells whether the shared row may be older than what this transaction has written. */
-    synchronized boolean hasChanged(Place place) {
-        return changed.containsKey(place) || changed.containsKey(new Place(place.cache(), null));
+    boolean hasChanged(Place place) {
+        return changes.include(place);
     }
 
     synchronized @Nullable Result resultOf(Place place) {
         return results.get(place);
     }
 
-    /** Returns false if the transaction has ended, and so will not evict the place. */
-    synchronized boolean noteChange(Place place, @Nullable Object key) {
-        if (open) {
-            changed.put(place, key);
+    /** Returns false if the transaction has ended, and so will not evict the place. A change that is new has its intent recorded. */
+    boolean note(Change change) {
+        boolean isNew;
+        synchronized (this) {
+            if (!open) {
+                return false;
+            }
+            Place place = change.place();
+            if (place.row() == null) {
+                results.keySet().removeIf(other -> other.cache().equals(place.cache()));
+            }
+            results.remove(place);
+            isNew = changes.add(change);
         }
-        return open;
+        if (isNew) {
+            change.intent().record();
+        }
+        return true;
     }
 
-    /** Returns true if the transaction has committed already, and so will not store the result. */
-    synchronized boolean keep(Place place, Result result) {
-        if (open) {
-            results.put(place, result);
+    /** A result that comes after the commit is stored at once. */
+    void keep(Result result) {
+        synchronized (this) {
+            if (open) {
+                results.put(result.place(), result);
+            }
+            if (!committed) {
+                return;
+            }
         }
-        return committed;
+        store(List.of(result));
+    }
+
+    @Override
+    public synchronized boolean hasResults() {
+        return results.keySet().stream().anyMatch(place -> !changes.include(place));
     }
 
     /** The results are computed again. The changes stay, because a needless eviction costs only a miss. */
@@ -76,20 +91,25 @@ final class CacheTransaction implements Transaction.Participant {
 
     @Override
     public void ended(boolean hasCommitted) {
-        List<Runnable> steps = new ArrayList<>();
+        List<Result> read;
         synchronized (this) {
             if (!open) {
                 return;
             }
             open = false;
             committed = hasCommitted;
-            changed.forEach((place, key) -> steps.add(() -> place.cache().evictAfterTransaction(key)));
-            if (hasCommitted) {
-                results.forEach((place, result) -> steps.add(() -> place.cache().fillAfterTransaction(result, begun)));
-            }
-            changed.clear();
+            read = results.values().stream()
+                    .filter(result -> hasCommitted && !changes.include(result.place()))
+                    .toList();
             results.clear();
         }
-        steps.forEach(Runnable::run);
+        changes.ended(false);
+        store(read);
+    }
+
+    private void store(List<Result> read) {
+        read.stream()
+                .collect(Collectors.groupingBy(result -> result.place().cache()))
+                .forEach((cache, ofCache) -> cache.fillAtEnd(ofCache, begun.orElseThrow()));
     }
 }

@@ -5,21 +5,29 @@ import io.throughline.client.ResilientKeyedMap;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.WholeMapCalls;
+import io.throughline.mapstore.internal.CacheStore;
+import io.throughline.mapstore.internal.CacheStore.Intent;
 import io.throughline.mapstore.row.KeyType;
-import io.throughline.spring.cache.CacheTransaction.Place;
 import io.throughline.spring.cache.CacheTransaction.Result;
+import io.throughline.spring.cache.Changes.Change;
+import io.throughline.spring.cache.Changes.Place;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,13 +39,16 @@ import org.springframework.cache.support.SimpleValueWrapper;
  * A map of the grid as one of Spring's caches. It keeps two rules. Thread-safe.
  *
  * <ol>
- *   <li>A computed result is stored only if this application has not changed its key since the method, or its transaction, began.
- *   <li>An eviction takes place at once, and again when its transaction ends. A put in a transaction is such an eviction.
+ *   <li>A computed result is stored only if nobody has changed its key since the method, or its transaction, began. The row decides that.
+ *   <li>An eviction takes place at once, and again when its transaction ends. A put in a transaction is such an eviction. Its intent is
+ *       stored before the data changes, so it is not lost if this application dies.
  * </ol>
  */
 final class GridCache implements Cache {
 
     private static final Logger LOG = LoggerFactory.getLogger(GridCache.class);
+
+    private static final int WRITES_AT_ONCE = 256;
 
     private final String name;
     private final CacheRows rows;
@@ -47,13 +58,13 @@ final class GridCache implements Cache {
     private final CacheValue values;
     private final CacheContext context;
     private final CacheMeters meters;
-    private final RecentChanges changes = new RecentChanges();
 
     /** A monitor would pin a virtual thread while the application's method runs. */
     private final ConcurrentMap<Object, Lock> loading = new ConcurrentHashMap<>();
 
     /** @param ttl null if results are permanent */
-    GridCache(ResilientGrid grid, GridMapConfig config, @Nullable Duration ttl, CacheContext context) {
+    GridCache(
+            ResilientGrid grid, CacheStore store, GridMapConfig config, @Nullable Duration ttl, CacheContext context) {
         if (config.hasUserTable()) {
             throw new GridConfigException("The cache '" + config.name()
                     + "' is a map on a table of yours, and evicting from it would delete your rows."
@@ -66,7 +77,7 @@ final class GridCache implements Cache {
         this.copies = new SerializedCopies(context.hazelcast());
         this.values = new CacheValue(name, config.valueFormat(), copies);
         this.meters = CacheMeters.of(context.meters(), name);
-        this.rows = new CacheRows(grid, config, ttl, values, context.hazelcast());
+        this.rows = new CacheRows(grid, store, config, ttl, values, context.hazelcast());
     }
 
     @Override
@@ -161,20 +172,26 @@ final class GridCache implements Cache {
 
     /** @param value null for a result that cannot be cached. The one that it should replace must go all the same. */
     private void replace(Object row, @Nullable Object value, Invocation call) {
+        CacheTransaction transaction = call.transaction();
         if (value == null || call.involvesTransaction()) {
             evict(row, call, false);
-            if (value != null && !call.run().hasRolledBackWrites()) {
-                var _ = keep(row, value, call, System.nanoTime());
+            if (transaction != null && value != null && !call.run().hasRolledBackWrites()) {
+                transaction.keep(result(row, value, System.nanoTime()));
             }
             return;
         }
         boolean stored = false;
         try {
-            stored = store(row, changes.noteAfter(identity(row), call.run().since()), () -> putRow(row, value));
+            if (call.caller().isDirect()) {
+                putRow(row, value);
+                stored = true;
+            } else {
+                stored = store(row, value, call);
+            }
         } finally {
             // The grid may also refuse a result, for example for its size.
             if (!stored) {
-                remove(row);
+                evict(row, call, false);
             }
         }
     }
@@ -182,43 +199,32 @@ final class GridCache implements Cache {
     private void fill(Object row, Object value, Invocation call) {
         CacheTransaction transaction = call.transaction();
         if (transaction == null) {
-            var _ = store(row, call.run().since(), () -> putRow(row, value));
-            return;
-        }
-        // The method may have read outside the transaction, and so have missed the transaction's change.
-        boolean missesChange = !call.caller().isDirect() && transaction.hasChanged(place(row));
-        if (!missesChange && keep(row, value, call, call.run().since())) {
-            fillAfterTransaction(
-                    new Result(row, value, call.caller(), call.run().since()), transaction.begun());
+            var _ = store(row, value, call);
+        } else if (call.caller().isDirect() || !transaction.hasChanged(place(row))) {
+            // A method may have read outside the transaction, and so have missed the transaction's change.
+            transaction.keep(result(row, value, call.run().since()));
         }
     }
 
-    /** Returns true if the call's transaction has committed already. */
-    private boolean keep(Object row, Object value, Invocation call, long since) {
-        CacheTransaction transaction = call.transaction();
-        return transaction != null
-                && transaction.keep(place(row), new Result(row, values.copy(value), call.caller(), since));
+    private Result result(Object row, Object value, long since) {
+        return new Result(place(row), row, values.copy(value), since);
     }
 
-    /**
-     * Writes a result unless its key has changed since a time. A change is noted before it is sent. So one that is noted after the
-     * second look reaches the row after this write.
-     *
-     * @return false if nothing was written
-     */
-    private boolean store(Object row, long since, Runnable write) {
-        Object identity = identity(row);
-        if (changes.includes(identity, since)) {
-            return false;
+    /** Returns false if the row has changed since the method began. */
+    private boolean store(Object row, Object value, Invocation call) {
+        boolean stored = join(
+                counted(rows.fill(row, value, call.run().since(), call.caller().replaces())));
+        if (stored) {
+            call.changes().settle(place(row));
         }
-        try {
-            write.run();
-        } finally {
-            if (changes.includes(identity, since)) {
-                remove(row);
-            }
-        }
-        return true;
+        return stored;
+    }
+
+    private CompletableFuture<Boolean> counted(CompletableFuture<Boolean> fill) {
+        return fill.thenApply(stored -> {
+            meters.puts().increment(stored ? 1 : 0);
+            return stored;
+        });
     }
 
     private void putRow(Object row, Object value) {
@@ -251,14 +257,31 @@ final class GridCache implements Cache {
 
     @Override
     public void evict(Object key) {
-        evict(keyOf(key), reader(), false);
+        evictKey(key, false);
     }
 
     /** Spring calls this for {@code beforeInvocation}. The answer false means that it is unknown whether there was a result. */
     @Override
     public boolean evictIfPresent(Object key) {
-        evict(keyOf(key), reader(), true);
+        evictKey(key, true);
         return false;
+    }
+
+    private void evictKey(Object key, boolean guaranteed) {
+        Invocation call = reader();
+        if (!call.announces()) {
+            evict(keyOf(key), call, guaranteed);
+            return;
+        }
+        Object row;
+        try {
+            row = keyOf(key);
+        } catch (IllegalArgumentException _) {
+            // The eviction itself reports that, unless the method mends the key.
+            announceAll(call, false);
+            return;
+        }
+        announce(row, call);
     }
 
     /**
@@ -266,14 +289,17 @@ final class GridCache implements Cache {
      * @param guaranteed whether the caller relies on the result being gone at once, which is how Spring evicts before a method runs
      */
     private void evict(@Nullable Object row, Invocation call, boolean guaranteed) {
-        CacheTransaction transaction = call.transaction();
-        boolean repeats = transaction != null && transaction.noteChange(place(row), row);
-        if (guaranteed) {
-            call.run().afterOwnTransactions(() -> evictAfterTransaction(row));
-        }
+        boolean repeats = call.transaction() != null && isEvictedWithTransaction(row, call);
         try {
             evictNow(row);
+            call.changes().settle(place(row));
         } catch (RuntimeException failure) {
+            if (!repeats && !call.caller().isDirect()) {
+                // The method's change stands, and the error handler may hide the failure.
+                Optional.ofNullable(call.changes().take(place(row)))
+                        .or(() -> Optional.ofNullable(rows.intend(row)))
+                        .ifPresent(Intent::carryOut);
+            }
             if (guaranteed || !repeats) {
                 throw failure;
             }
@@ -281,18 +307,45 @@ final class GridCache implements Cache {
         }
     }
 
-    private void evictNow(@Nullable Object row) {
-        changes.note(row == null ? null : identity(row));
-        if (row == null) {
-            context.hazelcast().get().getMap(name).clear();
-        } else {
-            remove(row);
+    /** Returns false if the call has no transaction that is still open. */
+    private boolean isEvictedWithTransaction(@Nullable Object row, Invocation call) {
+        CacheTransaction transaction = call.transaction();
+        Change change = transaction == null ? null : change(row);
+        return transaction != null && (change == null || transaction.note(change));
+    }
+
+    /** Returns null if no row can have the key. */
+    private @Nullable Change change(@Nullable Object row) {
+        Intent intent = rows.intend(row);
+        return intent == null ? null : new Change(place(row), row, intent);
+    }
+
+    /** Has a key evicted when the method or its transaction ends, even if this application dies before that. */
+    private void announce(@Nullable Object row, Invocation call) {
+        Change change = isEvictedWithTransaction(row, call) ? null : change(row);
+        if (change != null && call.changes().add(change)) {
+            change.intent().record();
         }
     }
 
-    private void remove(Object row) {
-        rows.remove(row);
-        meters.evictions().increment();
+    /** @param all false if the method changes only a key that is still unknown */
+    void announceAll(Invocation call, boolean all) {
+        if (!all) {
+            Intent intent = Objects.requireNonNull(rows.intend(null));
+            call.changes().addUnknownKey(intent);
+            intent.record();
+        } else if (canBeCleared()) {
+            announce(null, call);
+        }
+    }
+
+    private void evictNow(@Nullable Object row) {
+        if (row == null) {
+            rows.clear();
+        } else {
+            rows.remove(row);
+            meters.evictions().increment();
+        }
     }
 
     /** Needs the members, as it has no fallback. */
@@ -308,8 +361,7 @@ final class GridCache implements Cache {
     }
 
     private void clear(boolean guaranteed) {
-        // Otherwise the map's clear would leave the rows of all results that are not in memory.
-        if (config.wholeMapCalls() != WholeMapCalls.STORED) {
+        if (!canBeCleared()) {
             throw new UnsupportedOperationException("cache '" + name
                     + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
                     + " throughline.yaml, or evict the keys.");
@@ -317,41 +369,84 @@ final class GridCache implements Cache {
         evict(null, reader(), guaranteed);
     }
 
-    /** @param row null for the whole cache */
-    void evictAfterTransaction(@Nullable Object row) {
-        afterTransaction(row, () -> evictNow(row), (handler, failure) -> {
-            if (row == null) {
-                handler.handleCacheClearError(failure, this);
-            } else {
-                handler.handleCacheEvictError(failure, this, row);
+    /** Otherwise the map's clear would leave the rows of all results that are not in memory. */
+    private boolean canBeCleared() {
+        return config.wholeMapCalls() == WholeMapCalls.STORED;
+    }
+
+    /** Returns when each eviction has taken place, or has been left to the background. */
+    void evictAtEnd(List<Change> changes) {
+        together(changes, change -> evictAsync(change.key()), (change, failure) -> {
+            Object key = change.key();
+            if (failure == null) {
+                change.intent().withdraw();
+                return;
+            }
+            change.intent().carryOut();
+            report("an eviction has failed, and is repeated in the background", handler -> {
+                if (key == null) {
+                    handler.handleCacheClearError(failure, this);
+                } else {
+                    handler.handleCacheEvictError(failure, this, key);
+                }
+            });
+        });
+    }
+
+    private CompletableFuture<?> evictAsync(@Nullable Object row) {
+        return row == null
+                ? CompletableFuture.runAsync(rows::clear, Thread::startVirtualThread)
+                : rows.removeAsync(row).thenRun(meters.evictions()::increment);
+    }
+
+    /** @param begun the {@link System#nanoTime} of the transaction's start */
+    void fillAtEnd(List<Result> results, long begun) {
+        together(
+                results,
+                result -> counted(rows.fill(result.key(), result.value(), begun, false)),
+                (result, failure) -> {
+                    if (failure != null) {
+                        report(
+                                "a transaction's result is not stored",
+                                handler -> handler.handleCachePutError(failure, this, result.key(), result.value()));
+                    }
+                });
+    }
+
+    /** Starts many writes before it waits for one, so that they share commits. */
+    private static <T> void together(
+            List<T> items, Function<T, CompletableFuture<?>> write, BiConsumer<T, @Nullable RuntimeException> ended) {
+        items.stream().gather(Gatherers.windowFixed(WRITES_AT_ONCE)).forEach(window -> {
+            List<CompletableFuture<?>> started = window.stream()
+                    .<CompletableFuture<?>>map(
+                            item -> CompletableFuture.completedFuture(item).thenCompose(write::apply))
+                    .toList();
+            for (int index = 0; index < window.size(); index++) {
+                RuntimeException failure = null;
+                try {
+                    var _ = join(started.get(index));
+                } catch (RuntimeException failed) {
+                    failure = failed;
+                }
+                ended.accept(window.get(index), failure);
             }
         });
     }
 
-    /** The result is older by the commit, so it does not replace what another application has put meanwhile. */
-    void fillAfterTransaction(Result result, long begun) {
-        afterTransaction(
-                result.key(),
-                () -> store(result.key(), begun, () -> putRowIfAbsent(result.key(), result.value(), result.caller())),
-                (handler, failure) -> handler.handleCachePutError(failure, this, result.key(), result.value()));
+    private static <T> T join(CompletableFuture<T> write) {
+        try {
+            return write.join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
     }
 
-    /** The interceptor's call has long returned, so this passes a failure to the application's handler itself. */
-    private void afterTransaction(
-            @Nullable Object row, Runnable change, BiConsumer<CacheErrorHandler, RuntimeException> onFailure) {
+    /** The interceptor's call has returned, so this passes a failure to the application's handler itself. */
+    private void report(String what, Consumer<CacheErrorHandler> failure) {
         try {
-            try {
-                change.run();
-            } catch (RuntimeException failure) {
-                onFailure.accept(context.errors().get(), failure);
-            }
+            failure.accept(context.errors().get());
         } catch (RuntimeException unhandled) {
-            LOG.error(
-                    "cache '{}': a transaction has ended, but its change of {} has failed. The cache may keep an older result until"
-                            + " you evict it.",
-                    name,
-                    row == null ? "all keys" : "the key '" + row + "'",
-                    unhandled);
+            LOG.error("cache '{}': {}.", name, what, unhandled);
         }
     }
 
@@ -398,7 +493,7 @@ final class GridCache implements Cache {
 
     private @Nullable ValueWrapper seen(Object row, Invocation call) {
         Result own = Objects.requireNonNull(call.transaction()).resultOf(place(row));
-        return own == null || changes.includes(identity(row), own.since())
+        return own == null || !rows.isUnchanged(row, own.since())
                 ? null
                 : values.found(values.copy(own.value()), call.caller());
     }

@@ -60,7 +60,8 @@ public class GridCacheAutoConfiguration {
             ThroughlineProperties properties,
             ObjectProvider<HazelcastInstance> hazelcast,
             ObjectProvider<MeterRegistry> meters,
-            ObjectProvider<CacheAspectSupport> aspects)
+            ObjectProvider<CacheAspectSupport> aspects,
+            TypedCacheInterceptor.Installer installer)
             throws ReflectiveOperationException {
         Supplier<HazelcastInstance> instance = SingletonSupplier.of(hazelcast::getObject)::obtain;
         Supplier<CacheErrorHandler> errors = () -> aspects.stream()
@@ -75,8 +76,15 @@ public class GridCacheAutoConfiguration {
                             ThroughlineProperties.class,
                             Supplier.class,
                             MeterRegistry.class,
-                            Supplier.class)
-                    .newInstance(grid, properties, instance, meters.getIfUnique(() -> Metrics.globalRegistry), errors);
+                            Supplier.class,
+                            SpringTransactions.class)
+                    .newInstance(
+                            grid,
+                            properties,
+                            instance,
+                            meters.getIfUnique(() -> Metrics.globalRegistry),
+                            errors,
+                            installer.transactions());
         } catch (InvocationTargetException failed) {
             throw failed.getCause() instanceof LinkageError unfit ? unfitJackson(unfit) : unchecked(failed);
         } catch (LinkageError unfit) {

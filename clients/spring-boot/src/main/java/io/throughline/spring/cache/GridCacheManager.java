@@ -3,10 +3,12 @@ package io.throughline.spring.cache;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientKeyedMap;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.internal.CacheStore;
 import io.throughline.spring.ThroughlineProperties;
 import io.throughline.spring.transaction.MethodRun;
 import io.throughline.spring.transaction.SpringTransactions;
@@ -35,6 +37,7 @@ final class GridCacheManager implements GridCaches {
     private final ResilientGrid grid;
     private final GridConfig config;
     private final List<String> maps;
+    private final CacheStore store;
     private final CacheTimes times;
     private final CacheContext context;
     private final Map<String, GridCache> caches = new ConcurrentHashMap<>();
@@ -52,21 +55,23 @@ final class GridCacheManager implements GridCaches {
             ThroughlineProperties properties,
             Supplier<HazelcastInstance> hazelcast,
             MeterRegistry meters,
-            Supplier<CacheErrorHandler> errors) {
+            Supplier<CacheErrorHandler> errors,
+            @Nullable SpringTransactions transactions) {
         JsonRows.tryJackson();
         this.grid = grid;
         this.config = new GridConfigReader().readWithoutLogin(properties.file());
         this.maps = properties.cache().maps();
         this.times = new CacheTimes(
                 properties.cache().defaultTimeToLive(), properties.cache().timeToLive());
-        this.context = new CacheContext(
-                hazelcast,
-                meters,
-                errors,
-                new ThreadLocal<>(),
-                properties.cache().transactionAware() ? SpringTransactions.ifPresent() : null);
-        maps.stream().filter(name -> !name.contains("*")).forEach(name -> caches.put(name, open(name)));
-        checkTimes();
+        this.context = new CacheContext(hazelcast, meters, errors, new ThreadLocal<>(), transactions);
+        this.store = CacheRows.storeOf(grid, this::serves);
+        try {
+            maps.stream().filter(name -> !name.contains("*")).forEach(name -> caches.put(name, open(name)));
+            checkTimes();
+        } catch (RuntimeException refused) {
+            store.close();
+            throw refused;
+        }
     }
 
     /** The caches of a pattern open at their first use. Trying one name of each pattern finds their faults at the start. */
@@ -92,7 +97,7 @@ final class GridCacheManager implements GridCaches {
     private GridCache open(String name) {
         GridMapConfig map = config.map(name)
                 .orElseThrow(() -> new GridConfigException("throughline.cache.maps: " + config.missing(name)));
-        GridCache cache = new GridCache(grid, map, times.of(map), context);
+        GridCache cache = new GridCache(grid, store, map, times.of(map), context);
         if (!times.isGiven(name)) {
             LOG.warn(
                     "The cache '{}' has no time to live. It is stored, so it keeps its old answers after a restart, even if the"
@@ -138,6 +143,30 @@ final class GridCacheManager implements GridCaches {
                 ? cache
                 : new MethodCache(
                         cache, context.currentMethod(), context.begin(Caller.of(call), MethodRun.intercepted()));
+    }
+
+    /** Another cache manager may have a cache of the same name. */
+    @Override
+    public boolean isOfGrid(Cache cache) {
+        return cache instanceof MethodCache && cache.getNativeCache() instanceof ResilientKeyedMap;
+    }
+
+    @Override
+    public void announce(Cache cache, @Nullable Object key, boolean all) {
+        if (!(cache instanceof MethodCache(Cache decorated, var current, Invocation call)) || !isOfGrid(cache)) {
+            return;
+        }
+        if (key == null) {
+            require(cache.getName()).announceAll(call, all);
+        } else {
+            // A decorator may change the key, for example by a tenant's prefix.
+            var _ = new MethodCache(decorated, current, call.announcing()).evictIfPresent(key);
+        }
+    }
+
+    @Override
+    public void close() {
+        store.close();
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.throughline.spring.transaction;
 
+import static io.throughline.spring.transaction.Callbacks.call;
+import static io.throughline.spring.transaction.Callbacks.method;
+import static io.throughline.spring.transaction.Callbacks.type;
+
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Finds the transactions of the current thread. Many applications lack spring-tx, so this class uses it by reflection. Thread-safe. */
@@ -13,35 +16,29 @@ public final class SpringTransactions {
 
     private static final String PACKAGE = "org.springframework.transaction.";
     private static final String SYNCHRONIZATION = PACKAGE + "support.TransactionSynchronization";
+    private static final String OF_THREAD = SYNCHRONIZATION + "Manager";
 
-    private final Class<?> synchronization;
-    private final Class<?> manager;
-    private final Class<?> configurable;
-    private final Class<?> listener;
-    private final Method isReadOnly;
-    private final Method isActual;
-    private final Method isSynchronized;
-    private final Method registered;
-    private final Method register;
+    private final Class<?> synchronization = type(SYNCHRONIZATION);
+    private final Class<?> manager = type(PACKAGE + "PlatformTransactionManager");
+    private final Class<?> reactiveManager = type(PACKAGE + "ReactiveTransactionManager");
+    private final Class<?> listener = type(PACKAGE + "TransactionExecutionListener");
+    private final Method addListener = method(PACKAGE + "ConfigurableTransactionManager", "addListener", listener);
+    private final Method isReadOnly = method(PACKAGE + "TransactionExecution", "isReadOnly");
+    private final Method isActual = method(OF_THREAD, "isActualTransactionActive");
+    private final Method isSynchronized = method(OF_THREAD, "isSynchronizationActive");
+    private final Method registered = method(OF_THREAD, "getSynchronizations");
+    private final Method resources = method(OF_THREAD, "getResourceMap");
+    private final Method register = method(OF_THREAD, "registerSynchronization", synchronization);
+    private final Method isNew = method(PACKAGE + "TransactionExecution", "isNewTransaction");
+    private final AbortedConnections connections = new AbortedConnections();
+    private volatile @Nullable JtaTransactions jta;
+    private volatile boolean reactive;
 
-    private SpringTransactions(ClassLoader loader) {
-        Class<?> thread = ClassUtils.resolveClassName(SYNCHRONIZATION + "Manager", loader);
-        this.synchronization = ClassUtils.resolveClassName(SYNCHRONIZATION, loader);
-        this.manager = ClassUtils.resolveClassName(PACKAGE + "PlatformTransactionManager", loader);
-        this.configurable = ClassUtils.resolveClassName(PACKAGE + "ConfigurableTransactionManager", loader);
-        this.listener = ClassUtils.resolveClassName(PACKAGE + "TransactionExecutionListener", loader);
-        this.isReadOnly = ClassUtils.getMethod(
-                ClassUtils.resolveClassName(PACKAGE + "TransactionExecution", loader), "isReadOnly");
-        this.isActual = ClassUtils.getMethod(thread, "isActualTransactionActive");
-        this.isSynchronized = ClassUtils.getMethod(thread, "isSynchronizationActive");
-        this.registered = ClassUtils.getMethod(thread, "getSynchronizations");
-        this.register = ClassUtils.getMethod(thread, "registerSynchronization", synchronization);
-    }
+    private SpringTransactions() {}
 
     /** Returns null if the application lacks spring-tx. */
     public static @Nullable SpringTransactions ifPresent() {
-        ClassLoader loader = SpringTransactions.class.getClassLoader();
-        return ClassUtils.isPresent(SYNCHRONIZATION, loader) ? new SpringTransactions(loader) : null;
+        return Callbacks.isPresent(SYNCHRONIZATION) ? new SpringTransactions() : null;
     }
 
     /**
@@ -49,42 +46,61 @@ public final class SpringTransactions {
      * here by itself, and may not exist yet.
      */
     public void listenTo(Object bean) {
-        if (AopUtils.isAopProxy(bean) || !manager.isInstance(bean) || !configurable.isInstance(bean)) {
+        if (reactiveManager.isInstance(bean)) {
+            reactive = true;
+        }
+        if (AopUtils.isAopProxy(bean)
+                || !manager.isInstance(bean)
+                || !addListener.getDeclaringClass().isInstance(bean)) {
             return;
         }
-        ReflectionUtils.invokeMethod(
-                ClassUtils.getMethod(configurable, "addListener", listener),
-                bean,
-                Callbacks.implement(listener, (callback, arguments) -> {
-                    if (callback.equals("afterBegin")) {
-                        MethodRun.noteBegin();
-                        var _ = current();
-                    } else if (callback.equals("afterRollback")
-                            && !Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isReadOnly, arguments[0]))) {
-                        MethodRun.noteRollback();
-                    }
-                }));
+        JtaTransactions.of(bean).ifPresent(found -> jta = found);
+        ReflectionUtils.invokeMethod(addListener, bean, Callbacks.implement(listener, this::hear));
     }
 
-    /**
-     * Spring takes the synchronizations of a suspended transaction away, so the list belongs to the innermost one. A transaction whose
-     * manager is no bean counts from the first call.
-     */
-    public @Nullable Transaction current() {
-        if (!((Boolean) call(isActual) && (Boolean) call(isSynchronized))) {
-            return null;
+    private void hear(String callback, Object[] arguments) {
+        if (callback.equals("afterBegin")) {
+            MethodRun.noteBegin();
+            // A savepoint begins nothing, and the second argument is the failure of the begin.
+            if ((Boolean) call(isNew, arguments[0]) && arguments[1] == null && isActive() && known() == null) {
+                var _ = register(Transaction.beginningNow(
+                        () -> connections.anyIn(((Map<?, ?>) call(resources, null)).values())));
+            }
+        } else if (callback.equals("afterRollback") && !(Boolean) call(isReadOnly, arguments[0])) {
+            MethodRun.noteRollback();
         }
-        for (Object each : (List<?>) call(registered)) {
+    }
+
+    public boolean includeReactiveOnes() {
+        return reactive;
+    }
+
+    public @Nullable Transaction current() {
+        boolean active = isActive();
+        Transaction known = active ? known() : null;
+        JtaTransactions outside = jta;
+        if (known == null && outside != null) {
+            known = outside.current();
+        }
+        return known == null && active ? register(Transaction.foundUnderWay()) : known;
+    }
+
+    private boolean isActive() {
+        return (Boolean) call(isActual, null) && (Boolean) call(isSynchronized, null);
+    }
+
+    /** Spring takes the synchronizations of a suspended transaction away, so the list belongs to the innermost one. */
+    private @Nullable Transaction known() {
+        for (Object each : (List<?>) call(registered, null)) {
             if (Callbacks.receiverOf(each) instanceof Transaction known) {
                 return known;
             }
         }
-        Transaction begun = new Transaction();
-        ReflectionUtils.invokeMethod(register, null, Callbacks.implement(synchronization, begun));
-        return begun;
+        return null;
     }
 
-    private static Object call(Method method) {
-        return Objects.requireNonNull(ReflectionUtils.invokeMethod(method, null));
+    private Transaction register(Transaction transaction) {
+        ReflectionUtils.invokeMethod(register, null, Callbacks.implement(synchronization, transaction));
+        return transaction;
     }
 }

@@ -1,14 +1,17 @@
 package io.throughline.spring.transaction;
 
-import java.util.function.BiConsumer;
-import java.util.function.LongFunction;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One of Spring's transactions, which passes its callbacks on to the caches once they are used. Only its own thread may call it. */
-public final class Transaction implements BiConsumer<String, Object[]> {
+/** One of the application's transactions, which passes its callbacks on to the caches once they are used. Thread-safe. */
+public final class Transaction implements Callbacks.Receiver {
 
     /** What the caches keep for one transaction. */
     public interface Participant {
+
+        boolean hasResults();
 
         void rolledBackToSavepoint();
 
@@ -19,30 +22,84 @@ public final class Transaction implements BiConsumer<String, Object[]> {
     /** The value of {@code TransactionSynchronization.STATUS_COMMITTED}. */
     private static final Integer COMMITTED = 0;
 
-    private final long begun = System.nanoTime();
-    private @Nullable Participant participant;
+    private final OptionalLong begun;
+    private final BooleanSupplier isAborted;
+    private volatile @Nullable Participant participant;
+    private volatile boolean commitsWrites;
+    private volatile boolean aborted;
+    private volatile boolean completed;
 
-    Transaction() {}
+    private Transaction(OptionalLong begun, BooleanSupplier isAborted) {
+        this.begun = begun;
+        this.isAborted = isAborted;
+    }
+
+    /** @param isAborted tells just before the commit whether the database will roll back instead, without an error */
+    static Transaction beginningNow(BooleanSupplier isAborted) {
+        return new Transaction(OptionalLong.of(System.nanoTime()), isAborted);
+    }
+
+    /** Nobody knows how old its snapshot is, so it stores no result. Only {@code afterCompletion} proves that it has ended. */
+    static Transaction foundUnderWay() {
+        return new Transaction(OptionalLong.empty(), () -> false);
+    }
 
     /** @param first creates the participant at the first call, from the {@link System#nanoTime} of the transaction's start */
-    public Participant participant(LongFunction<Participant> first) {
-        if (participant == null) {
-            participant = first.apply(begun);
+    public synchronized Participant participant(Function<OptionalLong, Participant> first) {
+        Participant known = participant;
+        if (known == null) {
+            known = first.apply(begun);
+            participant = known;
+            if (completed) {
+                known.ended(false);
+            }
         }
-        return participant;
+        return known;
     }
 
     @Override
-    public void accept(String callback, Object[] arguments) {
-        if (participant == null) {
-            return;
-        }
+    public void receive(String callback, Object[] arguments) {
+        Participant caches = participant;
         switch (callback) {
-            case "savepointRollback" -> participant.rolledBackToSavepoint();
-            case "afterCommit" -> participant.ended(true);
+            case "savepointRollback" -> {
+                if (caches != null) {
+                    caches.rolledBackToSavepoint();
+                }
+            }
+            case "beforeCommit" -> commitsWrites = !Boolean.TRUE.equals(arguments[0]);
+            case "beforeCompletion" -> {
+                if (commitsWrites) {
+                    beforeCommitOfWrites(caches != null && caches.hasResults());
+                }
+            }
+            case "afterCommit" -> {
+                if (caches != null && begun.isPresent()) {
+                    caches.ended(!aborted);
+                }
+            }
             // A cache that is first used in another callback's afterCommit gets only this call.
-            case "afterCompletion" -> participant.ended(COMMITTED.equals(arguments[0]));
+            case "afterCompletion" -> complete(begun.isPresent() && !aborted && COMMITTED.equals(arguments[0]));
             default -> {}
+        }
+    }
+
+    /** The database is asked only if a result depends on the answer. */
+    private void beforeCommitOfWrites(boolean hasResults) {
+        MethodRun.noteCommit();
+        if ((hasResults || MethodRun.anyIsRunning()) && isAborted.getAsBoolean()) {
+            aborted = true;
+            MethodRun.noteRollback();
+        }
+    }
+
+    void complete(boolean committed) {
+        Participant caches;
+        synchronized (this) {
+            completed = true;
+            caches = participant;
+        }
+        if (caches != null) {
+            caches.ended(committed);
         }
     }
 }

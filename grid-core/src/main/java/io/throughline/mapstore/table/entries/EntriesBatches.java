@@ -34,7 +34,7 @@ final class EntriesBatches implements Table.Batches {
             FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl, idle]])
             WHERE %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
-            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at{new_end}<|, lifetime = excluded.lifetime|>""";
+            SET partition = excluded.partition, value = excluded.value, written_at = clock_timestamp(){new_end}<|, lifetime = excluded.lifetime|>""";
 
     /**
      * A row takes an attempt unless the deadline has passed, or the row has taken a later direct write or this same operation. An
@@ -48,7 +48,7 @@ final class EntriesBatches implements Table.Batches {
                 AS batch (<<map, >>key, partition, value, [[ttl, idle, ]]deadline, id{and_ids})
             WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
-            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
+            SET partition = excluded.partition, value = excluded.value, written_at = clock_timestamp(),
                 attempts = %s{new_end}<|, lifetime = excluded.lifetime|>
             WHERE row.not_before < -excluded.not_before AND %s""";
 
@@ -128,7 +128,7 @@ final class EntriesBatches implements Table.Batches {
                 SELECT <<batch.map, >>batch.key, batch.partition, %4$s, clock_timestamp()[[, %5$s]]
                 FROM batch WHERE batch.expected = %6$s AND batch.value IS NOT NULL
                 ON CONFLICT (<<map, >>key) DO UPDATE SET partition = excluded.partition, value = excluded.value,
-                    written_at = excluded.written_at{new_end}<|, lifetime = excluded.lifetime|>
+                    written_at = clock_timestamp(){new_end}<|, lifetime = excluded.lifetime|>
                 WHERE NOT ({row.live})
                 RETURNING <<row.map, >>row.key)
             SELECT number, %8$s FROM batch WHERE CASE

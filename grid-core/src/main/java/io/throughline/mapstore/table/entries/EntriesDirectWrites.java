@@ -3,9 +3,11 @@ package io.throughline.mapstore.table.entries;
 import static io.throughline.mapstore.table.SqlTerms.NOW;
 
 import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.table.ClearMarks;
 import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.ReadTime;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowGuard;
 import io.throughline.mapstore.table.RowWrite;
@@ -14,9 +16,10 @@ import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A client's writes to {@code entries}. The Python client sends the same SQL, which {@code clients/vectors/statements.json} holds. */
+/** A client's writes to {@code entries}. The Python client sends the same SQL but for fills, which {@code clients/vectors/statements.json} holds. */
 final class EntriesDirectWrites implements Table.DirectWrites {
 
     /** The seal is a millisecond below the deadline, so that the write itself still passes. It locks the row, or makes a tombstone. */
@@ -25,7 +28,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
             SELECT <<given.map, >>given.key, given.partition, given.deadline - 1, clock_timestamp()
             FROM %s AS given (<<map, >>key, partition, deadline)
             WHERE given.deadline <= %s + ? AND %s{and_knows_ends}
-            ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
+            ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = clock_timestamp()
             WHERE row.not_before < excluded.not_before""";
 
     private static final String ONE_SEALED = "(VALUES (<<?::text, >>?::{key}, ?::smallint, ?::bigint))";
@@ -47,19 +50,34 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private static final String MAY_WRITE =
             "given.deadline <= " + NOW + " + ? AND " + SqlTerms.MAY_WRITE + "{and_knows_ends}";
 
-    /** The condition that no earlier copy may have been forgotten must be appended. */
+    /**
+     * The condition that no earlier copy may have been forgotten must be appended. An update reads the clock when it has the row's lock, so
+     * that {@code written_at} never goes back. Fills rely on that.
+     */
     private static final String PUT = """
             INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
             SELECT <<given.map, >>given.key, given.partition, %s, given.deadline, %s, clock_timestamp()[[, %s]]
             FROM %s
             WHERE %s
             ON CONFLICT (<<map, >>key) DO UPDATE
-            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
+            SET partition = excluded.partition, value = excluded.value, written_at = clock_timestamp(),
                 not_before = excluded.not_before, attempts = %s{new_end}
             WHERE row.not_before < excluded.not_before AND %s AND\s""";
 
     /** Nobody will hear that an entry has expired if a remove takes it before the purge, so that counts as a removal. */
     private static final String REMOVED_OR_LIVE = "(row.value IS NOT NULL AND excluded.value IS NULL) OR ({row.live})";
+
+    /** The {@link ReadTime#earliest} of the fill with an id. */
+    private static final String READ_AT =
+            "timestamptz 'epoch' + (?::bigint[])[array_position(?::bigint[], %s)] * interval '1 microsecond'";
+
+    /** A map's last clear must be appended. */
+    private static final String NOT_CLEARED = " AND " + SqlTerms.NOW_MICROS
+            + " >= (?::bigint[])[array_position(?::bigint[], given.id)] AND " + READ_AT.formatted("given.id") + " > ";
+
+    /** The row of a long key has been made by the statement before. */
+    private static final String UNCHANGED = " AND (row.written_at < " + READ_AT.formatted("excluded.attempts[1]")
+            + "<[ OR row.not_before = 0 AND row.value IS NULL AND row.xmin = pg_current_xact_id_if_assigned()::xid]>)";
 
     private static final String REPLACE = """
             UPDATE {table} AS row
@@ -93,6 +111,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private final String putMany;
     private final String sealMany;
     private final String outcomeOfMany;
+    private volatile @Nullable String fillMany;
 
     EntriesDirectWrites(EntriesLayout layout) {
         String given = GIVEN.formatted(layout.value().sqlName());
@@ -101,7 +120,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
                 OUTCOME.formatted(layout.rowsExpire() ? "CASE WHEN {row.live} THEN " + value + " END" : value, NOW);
         this.layout = layout;
         this.sealOne = layout.fill(SEAL.formatted(ONE_SEALED, NOW, MAY_SEAL));
-        this.putIfAbsent = layout.fill(put(layout, "given.value", given)
+        this.putIfAbsent = layout.fill(put(layout, "given.value", given, "")
                 + RowGuard.NOT_FORGOTTEN
                 + (layout.rowsExpire()
                         ? " AND NOT ({row.live})"
@@ -116,18 +135,18 @@ final class EntriesDirectWrites implements Table.DirectWrites {
                 value,
                 layout.rowsExpire() ? " AND {row.live}" : ""));
         this.outcomeOfOne = layout.fill(outcome + ONE_ROW);
-        this.putMany = layout.fill(put(layout, layout.value().fromParameter("given.value"), MANY_GIVEN));
+        this.putMany = layout.fill(put(layout, layout.value().fromParameter("given.value"), MANY_GIVEN, ""));
         this.sealMany = layout.fill(SEAL.formatted(MANY_SEALED, NOW, MAY_SEAL));
         this.outcomeOfMany = layout.fill(outcome + MANY_ROWS);
     }
 
-    private static String put(EntriesLayout layout, String value, String given) {
+    private static String put(EntriesLayout layout, String value, String given, String condition) {
         return PUT.formatted(
                 value,
                 "ARRAY[given.id, " + NOW + " | 1]",
                 layout.endValues("given.ttl", EntriesLayout.OF_THE_MAP),
                 given,
-                MAY_WRITE,
+                MAY_WRITE + condition,
                 RowGuard.rememberWhether(layout.rowsExpire() ? REMOVED_OR_LIVE : "row.value IS NOT NULL"),
                 RowGuard.NOT_TAKEN);
     }
@@ -135,7 +154,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     @Override
     public Sql write(List<DirectCopy> copies, Duration maxClockSkew) {
         DirectCopy first = copies.get(0);
-        if (!first.write().kind().conditional()) {
+        if (first.write().kind().sharesCommits()) {
             return batch(copies, maxClockSkew);
         }
         return (first.seal() ? seal(first, maxClockSkew) : Sql.of()).then(conditional(first, maxClockSkew));
@@ -145,7 +164,10 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private Sql batch(List<DirectCopy> copies, Duration maxClockSkew) {
         List<RowWrite> rows = copies.stream().map(DirectCopy::row).toList();
         Sql notForgotten = RowGuard.notForgotten(copies, "excluded.attempts[1]");
-        Sql put = withAddresses(Sql.of(putMany + notForgotten.text()), rows)
+        Table table = rows.getFirst().table();
+        boolean fills = copies.getFirst().write().kind() == Kind.FILL;
+        String text = fills ? fillMany(table, notForgotten) : putMany + notForgotten.text();
+        Sql put = withAddresses(Sql.of(text), rows)
                 .withArray(
                         layout.value(),
                         rows.stream()
@@ -156,12 +178,38 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         if (layout.rowsExpire()) {
             put.withNumbers(copies, copy -> copy.write().ttlMillis());
         }
-        return layout.longKeys()
-                .reserve(rows, SqlTerms.MAY_WRITE)
-                .then(put.with(maxClockSkew.toMillis()).withParametersOf(notForgotten))
+        put.with(maxClockSkew.toMillis());
+        if (fills) {
+            withTimes(put, copies, ReadTime::reached);
+            withTimes(put, copies, ReadTime::earliest).withParametersOf(ClearMarks.lastOf(table));
+            withTimes(put.withParametersOf(notForgotten), copies, ReadTime::earliest);
+        } else {
+            put.withParametersOf(notForgotten);
+        }
+        return (fills ? ClearMarks.hold(table) : Sql.of())
+                .then(layout.longKeys().reserve(rows, SqlTerms.MAY_WRITE))
+                .then(put)
                 .then(seals(copies.stream().filter(DirectCopy::seal).toList(), maxClockSkew))
                 .then(layout.withKeysOf(Sql.of(outcomeOfMany), rows)
                         .withNumbers(copies, copy -> copy.write().id()));
+    }
+
+    /** It is built at its first use, because most maps are no caches. */
+    private String fillMany(Table table, Sql notForgotten) {
+        String text = fillMany;
+        if (text == null) {
+            String notCleared = NOT_CLEARED + ClearMarks.lastOf(table).text();
+            text = layout.fill(put(layout, layout.value().fromParameter("given.value"), MANY_GIVEN, notCleared)
+                    + notForgotten.text()
+                    + UNCHANGED);
+            fillMany = text;
+        }
+        return text;
+    }
+
+    private static Sql withTimes(Sql sql, List<DirectCopy> copies, Function<ReadTime, Long> time) {
+        return sql.withNumbers(copies, copy -> time.apply(copy.read()))
+                .withNumbers(copies, copy -> copy.write().id());
     }
 
     private Sql seals(List<DirectCopy> copies, Duration maxClockSkew) {

@@ -5,15 +5,19 @@ import io.throughline.mapstore.row.ColumnType;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
+import io.throughline.mapstore.table.ClearMarks;
 import io.throughline.mapstore.table.CursorScans;
+import io.throughline.mapstore.table.ReadTime;
 import io.throughline.mapstore.table.RowSummary;
 import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,6 +129,36 @@ public final class EntriesTable implements Table {
     @Override
     public Map<Key, Key> wholeKeys(Connection connection, List<Key> digests) throws SQLException {
         return layout.longKeys().read(connection, digests);
+    }
+
+    /** Tells whether a fill with this time would be stored. */
+    public boolean isUnchanged(Connection connection, Key key, ReadTime read) throws SQLException {
+        Sql cleared = ClearMarks.lastOf(this);
+        Sql sql = Sql.of(layout.fill(
+                        "SELECT (%s >= ? AND timestamptz 'epoch' + ? * interval '1 microsecond' > greatest(%s,"
+                                        .formatted(SqlTerms.NOW_MICROS, cleared.text())
+                                + " (SELECT written_at FROM {table} WHERE <<map = ? AND >>key = ?::{key})))::int"))
+                .with(read.reached())
+                .with(read.earliest())
+                .withParametersOf(cleared);
+        return layout.withKey(sql, key).number(connection) == 1;
+    }
+
+    /** Returns the next keys that have entries, in the order of the index. The first page follows null. */
+    public List<Key> keysAfter(Connection connection, @Nullable Key last, int limit) throws SQLException {
+        Sql sql =
+                layout.withMap(Sql.of(layout.fill("SELECT {whole_key} FROM {table} AS row WHERE <<map = ? AND >>{live}"
+                        + (last == null ? "" : " AND key > ?::{key}") + " ORDER BY row.key LIMIT ?")));
+        try (PreparedStatement statement = (last == null ? sql : sql.with(keyType(), last))
+                        .with(limit)
+                        .prepare(connection);
+                ResultSet rows = statement.executeQuery()) {
+            List<Key> keys = new ArrayList<>();
+            while (rows.next()) {
+                keys.add(Objects.requireNonNull(keyType().read(rows, 1)));
+            }
+            return keys;
+        }
     }
 
     @Override

@@ -70,6 +70,7 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
                                         arrays, statements.admitted() + " AND NOT " + UserStatements.WAS_ABSENT)))
                         .then(deferredTriggers())
                         .then(remember(rows, UserStatements.WAS_ABSENT + " OR NOT " + statements.hasRow("")));
+            case FILL -> throw new IllegalArgumentException("a user's table cannot be a Spring cache");
             case PUT_IF_ABSENT ->
                 rememberIfReturned(rows, bind(rows, arrays -> statements.insertIfAbsent(arrays, columns)))
                         .then(statements.generatedKeys().checkPutIfAbsent(rows));
