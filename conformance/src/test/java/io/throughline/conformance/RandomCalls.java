@@ -23,6 +23,7 @@ import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
+import io.throughline.mapstore.XaResources;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.io.Serializable;
 import java.time.Duration;
@@ -456,7 +457,7 @@ final class RandomCalls {
     private String transact(HazelcastInstance hazelcast, boolean commits, Function<TransactionContext, String> steps)
             throws XAException {
         if (setup.transactions() == Setup.Transactions.XA) {
-            HazelcastXAResource resource = hazelcast.getXAResource();
+            HazelcastXAResource resource = XaResources.of(hazelcast);
             Xid id = new SerializableXID(1, UUID.randomUUID().toString().getBytes(UTF_8), new byte[1]);
             resource.start(id, XAResource.TMNOFLAGS);
             String answers = steps.apply(resource.getTransactionContext());

@@ -94,5 +94,7 @@ public enum ErrorCode {
      */
     MAP_OUT_OF_SERVICE,
     /** The login failed, the user lacks a right, or Management Center may not write. The member's log has the cause of a failed login. */
-    ACCESS_DENIED
+    ACCESS_DENIED,
+    /** A client's XA branch has tried to write to a stored map. Enlist {@code XaResources.of(client)} instead of the client's own resource. */
+    XA_UNWRAPPED
 }

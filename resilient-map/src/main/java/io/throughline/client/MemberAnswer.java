@@ -87,6 +87,7 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
                     MAP_INTERCEPTED,
                     ROW_CHANGED,
                     ACCESS_DENIED,
+                    XA_UNWRAPPED,
                     CLIENT_CLOSED -> refused ? Kind.REFUSED : Kind.ASK_THE_SHARD;
             case DATABASE_REFUSED, OVERLOADED, SHARD_UNAVAILABLE, NOT_REPLICATED, MAP_OUT_OF_SERVICE ->
                 refused ? Kind.REFUSED_BY_THIS_MEMBER : Kind.ASK_THE_SHARD;

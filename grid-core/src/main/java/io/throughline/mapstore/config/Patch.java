@@ -77,7 +77,7 @@ public enum Patch {
             "The lock does not keep other writers out."),
     COMMIT_OUTCOMES(
             Kind.CORRECTION,
-            "Makes a failed commit say which keys it has stored, also in XA and its recovery.",
+            "Makes a failed commit say which keys it has stored, also in XA and its recovery. Refuses the XA branches that could hide that.",
             "A commit that has stored a part can be called refused, and an XA commit hides its failures."),
     ROW_CONDITIONS(
             Kind.CORRECTION,

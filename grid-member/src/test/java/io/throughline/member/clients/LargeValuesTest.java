@@ -10,6 +10,7 @@ import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
+import io.throughline.mapstore.XaResources;
 import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.member.LargeRows;
 import io.throughline.member.SharedGrid;
@@ -128,7 +129,7 @@ class LargeValuesTest {
     @Test
     void xa_transactions_that_have_ended_hold_nothing() throws Exception {
         String value = "x".repeat(MIB);
-        HazelcastXAResource resource = grid.client().getXAResource();
+        HazelcastXAResource resource = XaResources.of(grid.client());
         // Three members hold less than this in open transactions.
         for (byte round = 0; round < 24; round++) {
             Xid id = new SerializableXID(1, new byte[] {round}, new byte[] {0});
@@ -150,6 +151,42 @@ class LargeValuesTest {
             TransactionalMap<String, String> map = transaction.getMap("kv");
             assertOverloaded(
                     () -> IntStream.range(0, 20).forEach(index -> map.set(grid.freshKey(), value)), "Roll back");
+        } finally {
+            transaction.rollbackTransaction();
+        }
+    }
+
+    @Test
+    void a_transaction_that_locks_too_many_large_values_is_refused_and_holds_up_no_small_one() {
+        List<String> keys = Stream.generate(grid::freshKey).limit(20).toList();
+        keys.forEach(key -> kv.set(key, "x".repeat(MIB)));
+        TransactionContext transaction = grid.client().newTransactionContext();
+        transaction.beginTransaction();
+        try {
+            TransactionalMap<String, String> map = transaction.getMap("kv");
+            assertOverloaded(() -> keys.forEach(map::getForUpdate), "Roll back");
+
+            assertThat(map.get(keys.getLast())).hasSize(MIB);
+            CompletableFuture.runAsync(() -> IntStream.range(0, 20)
+                            .forEach(_ -> grid.client()
+                                    .executeTransaction(
+                                            small -> small.getMap("kv").put(grid.freshKey(), "small"))))
+                    .join();
+        } finally {
+            transaction.rollbackTransaction();
+        }
+    }
+
+    @Test
+    void a_transaction_with_too_many_small_writes_is_refused() {
+        TransactionContext transaction = grid.client().newTransactionContext();
+        transaction.beginTransaction();
+        try {
+            TransactionalMap<String, String> map = transaction.getMap("kv");
+            String key = grid.freshKey();
+            assertOverloaded(
+                    () -> IntStream.range(0, 20_000).forEach(index -> map.set(key + index % 10, "x".repeat(900))),
+                    "Roll back");
         } finally {
             transaction.rollbackTransaction();
         }

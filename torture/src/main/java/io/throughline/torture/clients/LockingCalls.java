@@ -6,6 +6,7 @@ import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.mapstore.XaResources;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.torture.format.KeyTexts;
 import io.throughline.torture.format.ValueTexts;
@@ -83,7 +84,7 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<Object, Object> map, Value
     }
 
     Map<String, Action> xaTransaction(Request request) {
-        return new XaTransaction(hazelcast.getXAResource(), (int) LEASE_SECONDS)
+        return new XaTransaction(XaResources.of(hazelcast), (int) LEASE_SECONDS)
                 .run(transaction -> writeAll(transaction, request), request.call() == Call.ONE_PHASE_XA_TRANSACTION);
     }
 

@@ -80,7 +80,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
         this.outbox = outbox;
         this.decoder = decoder;
         this.intake = intake;
-        this.transactions = new OpenTransactions(gates.transactions());
+        this.transactions = gates.newTransactions();
         this.largestRequest = gates.limits().requests();
     }
 
@@ -261,9 +261,9 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
             transactions.end(message);
         } else if (kind == RequestKind.IN_TRANSACTION && !refused && !transactions.add(message)) {
             refuse(
-                    "the values in this member's open transactions take "
+                    "the keys and values of this member's open transactions take "
                             + gates.limits().describe(gates.transactions().limit()),
-                    "Roll back and write less in one transaction");
+                    "Roll back, and write or lock less in one transaction");
         }
         if (refused) {
             return;

@@ -18,8 +18,11 @@ import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.ShardShares;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,7 @@ final class ClientGates {
     private final Allowance readsWithoutPartition;
     private final Allowance writesWithoutPartition;
     private final Allowance transactions;
+    private final Map<UUID, OpenTransactions> clientsOfTransactions = new ConcurrentHashMap<>();
     private volatile boolean writesBlocked;
     private volatile @Nullable ClientConnections connections;
 
@@ -167,6 +171,18 @@ final class ClientGates {
 
     Allowance transactions() {
         return transactions;
+    }
+
+    OpenTransactions newTransactions() {
+        return new OpenTransactions(transactions, clientsOfTransactions);
+    }
+
+    /** Counts a key that a client's transaction has locked. An embedded member's transactions are the application's own memory. */
+    void locked(UUID transaction, long bytes) {
+        OpenTransactions client = clientsOfTransactions.get(transaction);
+        if (client != null) {
+            client.locked(transaction, bytes);
+        }
     }
 
     void countAsHeard(Channel channel) {

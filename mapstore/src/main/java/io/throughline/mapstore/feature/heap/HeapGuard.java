@@ -150,6 +150,7 @@ public final class HeapGuard implements Feature, MapFeature {
                 .andThen(failure -> patches.failed(Patch.GATHERED_MISSES, failure))
                 .andThen(failure -> patches.failed(Patch.GATHERED_WRITES, failure));
         hooks.messages().add(ClientMessages.Stage.HEAP_GATE, gates.atLogin(hooks.messages(), withoutGate));
+        hooks.maps().onTransactionLock(gates::locked);
         admission.putInto(hooks.maps());
         hooks.maps().replaceStatistics(statistics);
         QueuedBytes.link();

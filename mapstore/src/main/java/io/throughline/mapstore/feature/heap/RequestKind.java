@@ -23,7 +23,15 @@ import com.hazelcast.client.impl.protocol.codec.MapValuesWithPagingPredicateCode
 import com.hazelcast.client.impl.protocol.codec.MapValuesWithPredicateCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionRollbackCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapDeleteCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapGetForUpdateCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutIfAbsentCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapRemoveCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapRemoveIfSameCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapReplaceCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapReplaceIfSameCodec;
+import com.hazelcast.client.impl.protocol.codec.TransactionalMapSetCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionPrepareCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionRollbackCodec;
@@ -32,11 +40,11 @@ import io.throughline.mapstore.hazelcast.access.ReadMessage;
 
 /** What a client's request means for the heap. */
 enum RequestKind {
-    /** Reads a map and changes nothing. */
+    /** Reads a map, and neither changes nor locks anything. */
     READ,
     /** Any other request on a map. */
     WRITE,
-    /** A request on a map within a transaction. */
+    /** A request within a transaction that locks a key of a map. */
     IN_TRANSACTION,
     END_OF_TRANSACTION,
     /** Never waits and is never refused: heartbeats, other data structures, and unlocks and evictions, which make room. */
@@ -69,6 +77,15 @@ enum RequestKind {
                     MapEvictCodec.REQUEST_MESSAGE_TYPE,
                     EvictionMessage.TYPE,
                     MapEvictAllCodec.REQUEST_MESSAGE_TYPE -> OTHER;
+            case TransactionalMapGetForUpdateCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapPutCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapSetCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapPutIfAbsentCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapReplaceCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapReplaceIfSameCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapRemoveCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapDeleteCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionalMapRemoveIfSameCodec.REQUEST_MESSAGE_TYPE -> IN_TRANSACTION;
             case TransactionCommitCodec.REQUEST_MESSAGE_TYPE,
                     TransactionRollbackCodec.REQUEST_MESSAGE_TYPE,
                     // After an XA transaction is prepared, another connection may finish it.
@@ -83,6 +100,6 @@ enum RequestKind {
         if (service == MapPutCodec.REQUEST_MESSAGE_TYPE >> SERVICE_SHIFT) {
             return WRITE;
         }
-        return service == TransactionalMapPutCodec.REQUEST_MESSAGE_TYPE >> SERVICE_SHIFT ? IN_TRANSACTION : OTHER;
+        return service == TransactionalMapPutCodec.REQUEST_MESSAGE_TYPE >> SERVICE_SHIFT ? READ : OTHER;
     }
 }

@@ -9,6 +9,7 @@ import com.hazelcast.map.impl.operation.PartitionWideEntryOperationFactory;
 import com.hazelcast.map.impl.operation.PartitionWideEntryWithPredicateOperationFactory;
 import com.hazelcast.map.impl.proxy.MapProxyImpl;
 import com.hazelcast.map.impl.tx.TransactionalMapProxy;
+import com.hazelcast.map.impl.tx.VersionedValue;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
@@ -27,11 +28,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,8 @@ public final class CallHooks {
 
     private static final String LOG = "transactionLog";
     private static final String WRITES = "txMap";
+    private static final String LOCKED = "valueMap";
+    private static final String OLD_VALUE = "value";
     private static final String OPERATIONS = "operationService";
     private static final String ENGINE = "nodeEngine";
     private static final String PROCESSOR = "entryProcessor";
@@ -56,6 +61,8 @@ public final class CallHooks {
         PrivateFields.require(TransactionImpl.class, LOG);
         PrivateFields.require(XATransaction.class, LOG);
         PrivateFields.require(TransactionalMapProxy.class, WRITES);
+        PrivateFields.require(TransactionalMapProxy.class.getSuperclass(), LOCKED);
+        PrivateFields.require(VersionedValue.class, OLD_VALUE);
         PrivateFields.require(MapProxyImpl.class.getSuperclass(), OPERATIONS);
         PrivateFields.handle(AbstractMessageTask.class, ENGINE, NodeEngine.class);
         for (Class<?> factory : PROCESSOR_FACTORIES) {
@@ -75,6 +82,21 @@ public final class CallHooks {
     @SuppressWarnings("unchecked") // Reflection loses the map's types.
     public static Set<Data> writtenKeys(TransactionalMapProxy map) {
         return ((Map<Data, ?>) get(TransactionalMapProxy.class, WRITES, map)).keySet();
+    }
+
+    /** Tells the size of each key that a new map locks, with its old value. Hazelcast keeps both until the transaction ends. */
+    public static void onLock(TransactionalMapProxy map, LongConsumer listener) {
+        CallHooks.<Map<Data, VersionedValue>>wrap(
+                TransactionalMapProxy.class.getSuperclass(), LOCKED, map, _ -> new HashMap<>() {
+                    private static final long serialVersionUID = 1;
+
+                    @Override
+                    public @Nullable VersionedValue put(Data key, VersionedValue locked) {
+                        Object old = CallHooks.get(VersionedValue.class, OLD_VALUE, locked);
+                        listener.accept(key.totalSize() + (old instanceof Data value ? value.totalSize() : 0L));
+                        return super.put(key, locked);
+                    }
+                });
     }
 
     /** Replaces what the member's {@code getXAResource} returns, unless that has been called already. */

@@ -37,6 +37,8 @@ public final class ClientMessages {
         MEMBER_EVICTIONS,
         /** Takes the notices of resilient clients, which report their direct writes. */
         NOTICES,
+        /** Notes the XA branches whose resource reports errors properly. */
+        XA_WRAPPERS,
         /** Finishes the XA branches of other connections. */
         XA_BRANCHES,
         /** Keeps the evictions of resilient clients and tools from deleting rows. */

@@ -30,9 +30,11 @@ import java.lang.reflect.Constructor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -51,10 +53,20 @@ public final class MapHooks {
 
     private final MapService service;
     private final MapServiceContext context;
+    private volatile ObjLongConsumer<UUID> lockListener = (_, _) -> {};
 
     MapHooks(MapService service) {
         this.service = service;
         this.context = service.getMapServiceContext();
+    }
+
+    /** Sets who hears a transaction's id, and the bytes that it keeps of each key that it locks. */
+    public void onTransactionLock(ObjLongConsumer<UUID> listener) {
+        lockListener = listener;
+    }
+
+    public void transactionHasLocked(UUID transaction, long bytes) {
+        lockListener.accept(transaction, bytes);
     }
 
     /** A map keeps the providers that it finds when it is first used. */

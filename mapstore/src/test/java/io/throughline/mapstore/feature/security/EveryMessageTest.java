@@ -13,6 +13,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.ClientXaResource;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.access.NoticeMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
@@ -186,6 +187,7 @@ class EveryMessageTest {
         requests.put("ThroughlineRead", new ReadMessage("kv", List.of(data), 1, 10_000, false).encode());
         requests.put("ThroughlineEvict", new EvictionMessage("kv", List.of(data)).encode());
         requests.put("ThroughlineNotice", new NoticeMessage("kv", partition, new byte[0]).encode());
+        requests.put("ThroughlineXaWrapper", ClientXaResource.messageFor(UUID.randomUUID()));
         return requests;
     }
 

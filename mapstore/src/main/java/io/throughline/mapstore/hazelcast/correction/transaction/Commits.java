@@ -2,12 +2,15 @@ package io.throughline.mapstore.hazelcast.correction.transaction;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.internal.nearcache.impl.RemoteCallHook;
 import com.hazelcast.internal.services.TransactionalService;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.internal.util.FutureUtil;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.tx.MapTransactionLogRecord;
+import com.hazelcast.map.impl.tx.MapTxnOperation;
 import com.hazelcast.map.impl.tx.TxnUnlockOperation;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.NodeEngineImpl;
@@ -38,6 +41,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -62,7 +66,8 @@ public final class Commits {
         CallHooks.link();
         Commits commits = new Commits(engine, config);
         XaBranches branches = new XaBranches(engine, commits);
-        XaCalls.putInto(hooks, engine, branches);
+        UnwrappedBranches unwrapped = new UnwrappedBranches();
+        XaCalls.putInto(hooks, engine, branches, unwrapped);
         hooks.maps().wrapTransactions(earlier -> new TransactionalService() {
             @Override
             @SuppressWarnings("TypeParameterUnusedInFormals") // as Hazelcast declares it
@@ -73,11 +78,19 @@ public final class Commits {
                             : commits::commit;
                     Consumer<Collection<TransactionLogRecord>> prepare =
                             transaction instanceof XATransaction ? commits::prepareBranch : records -> {};
+                    Function<TransactionLogRecord, Optional<String>> forbiddenMap =
+                            unwrapped.include(transaction) ? commits::storedMapOf : _ -> Optional.empty();
                     CallHooks.wrapLog(
                             transaction,
                             log -> log instanceof Log
                                     ? log
-                                    : new Log(log, prepare, commit, commits.replicated(transaction)));
+                                    : new Log(
+                                            transaction,
+                                            log,
+                                            prepare,
+                                            commit,
+                                            commits.replicated(transaction),
+                                            forbiddenMap));
                 }
                 return earlier.createTransactionalObject(map, transaction);
             }
@@ -215,19 +228,48 @@ public final class Commits {
     /** Its commit throws or has ended when it returns, so it leaves Hazelcast no answers to judge. */
     private static final class Log extends TransactionLog {
 
+        private final Transaction transaction;
         private final Consumer<Collection<TransactionLogRecord>> prepare;
         private final Consumer<Collection<TransactionLogRecord>> commit;
         private final Predicate<TransactionLogRecord> replicated;
+        private final Function<TransactionLogRecord, Optional<String>> forbiddenMap;
 
+        /** @param forbiddenMap names a record's map if the transaction may not write to it */
         Log(
+                Transaction transaction,
                 TransactionLog hazelcasts,
                 Consumer<Collection<TransactionLogRecord>> prepare,
                 Consumer<Collection<TransactionLogRecord>> commit,
-                Predicate<TransactionLogRecord> replicated) {
-            super(hazelcasts.getRecords());
+                Predicate<TransactionLogRecord> replicated,
+                Function<TransactionLogRecord, Optional<String>> forbiddenMap) {
+            // Hazelcast's constructor calls add.
+            this.transaction = transaction;
             this.prepare = prepare;
             this.commit = commit;
             this.replicated = replicated;
+            this.forbiddenMap = forbiddenMap;
+            super(hazelcasts.getRecords());
+        }
+
+        /** A refused write has locked its key already, so a record that only unlocks takes its place. */
+        @Override
+        public void add(TransactionLogRecord record) {
+            String map = forbiddenMap.apply(record).orElse(null);
+            if (map == null
+                    || !(record.newCommitOperation() instanceof KeyBasedMapOperation write)
+                    || write instanceof TxnUnlockOperation) {
+                super.add(record);
+                return;
+            }
+            super.add(new MapTransactionLogRecord(
+                    map,
+                    write.getKey(),
+                    write.getPartitionId(),
+                    new TxnUnlockOperation(map, write.getKey(), ((MapTxnOperation) write).getVersion()),
+                    transaction.getOwnerUuid(),
+                    transaction.getTxnId(),
+                    RemoteCallHook.EMPTY_HOOK));
+            throw UnwrappedBranches.refusal(map);
         }
 
         /** Hazelcast asks for these only to copy them to other members. */

@@ -62,9 +62,12 @@ public final class TransactionMap extends TransactionalMapProxy {
             @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
             public <T extends TransactionalObject> T createTransactionalObject(String map, Transaction transaction) {
                 T plain = hazelcasts.createTransactionalObject(map, transaction); // An earlier hook may refuse the map.
-                return maps.test(map)
-                        ? (T) new TransactionMap(map, hooks.context().service(), engine, transaction)
-                        : plain;
+                if (!maps.test(map)) {
+                    return plain;
+                }
+                TransactionMap ours = new TransactionMap(map, hooks.context().service(), engine, transaction);
+                CallHooks.onLock(ours, bytes -> hooks.maps().transactionHasLocked(transaction.getTxnId(), bytes));
+                return (T) ours;
             }
 
             @Override

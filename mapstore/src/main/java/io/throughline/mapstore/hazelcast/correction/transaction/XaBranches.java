@@ -161,11 +161,7 @@ final class XaBranches {
 
     private RuntimeException remember(XATransactionDTO part, KeyOutcomes outcomes) {
         String message = describe(outcomes);
-        // Hazelcast's client cannot turn an answer into an XAException, and some transaction managers ignore other
-        // errors.
-        log.warn(
-                "The commit of an XA branch has failed. A client's transaction manager may miss this unless it uses XaResources.of(client). {}",
-                message);
+        log.warn("The commit of an XA branch has failed. {}", message);
         RuntimeException error = error(message);
         try {
             note(part, FAILED, message);

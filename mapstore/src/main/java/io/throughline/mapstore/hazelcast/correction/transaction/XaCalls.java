@@ -27,8 +27,10 @@ final class XaCalls {
 
     private XaCalls() {}
 
-    static void putInto(Hooks hooks, NodeEngineImpl engine, XaBranches branches) throws ReflectiveOperationException {
+    static void putInto(Hooks hooks, NodeEngineImpl engine, XaBranches branches, UnwrappedBranches unwrapped)
+            throws ReflectiveOperationException {
         CallHooks.wrapXaResource(engine, hazelcasts -> new OfMember(hazelcasts, branches));
+        hooks.messages().add(ClientMessages.Stage.XA_WRAPPERS, unwrapped.link(engine.getNode()));
         hooks.messages().add(ClientMessages.Stage.XA_BRANCHES, (message, connection, next) -> {
             MessageTask task = next.create(message, connection);
             return task instanceof XAFinalizeTransactionMessageTask

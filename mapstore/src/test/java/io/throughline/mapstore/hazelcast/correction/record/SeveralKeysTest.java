@@ -16,6 +16,7 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionContext;
+import com.hazelcast.transaction.TransactionException;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
@@ -230,17 +231,47 @@ class SeveralKeysTest {
         assertCode(XAException.XAER_NOTA, () -> resource(caller).commit(xid, false));
     }
 
-    @ParameterizedTest
-    @EnumSource(Finish.class)
-    void the_xa_resource_of_a_stock_client_throws_the_outcome(Finish finish) {
+    @Test
+    void the_xa_resource_of_a_stock_client_throws_the_outcome_of_a_branch_that_it_recovers() {
         Xid xid = newXid();
         HazelcastXAResource stock = client.getXAResource();
 
-        assertThatThrownBy(() -> finish(stock, finish, xid, "bad", far))
+        assertThatThrownBy(() -> finish(stock, Finish.ELSEWHERE, xid, "bad", far))
                 .isInstanceOf(IndeterminateOperationStateException.class)
                 .hasMessageContainingAll(INCOMPLETE, "XA_HEURMIX");
         assertThatThrownBy(() -> stock.rollback(xid)).hasMessageContaining("XA_HEURMIX");
         await().until(() -> !isRecoverable(xid));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void a_branch_of_a_stock_clients_own_resource_may_read_but_not_write(boolean commits) throws XAException {
+        Xid xid = newXid();
+        HazelcastXAResource stock = client.getXAResource();
+        stock.start(xid, XAResource.TMNOFLAGS);
+        TransactionalMap<String, String> map = stock.getTransactionContext().getMap("kv");
+
+        assertThat(map.getForUpdate(near)).isEqualTo("old");
+        for (ThrowingCallable write : List.<ThrowingCallable>of(
+                () -> map.set(far, "new"),
+                () -> map.put(near, "new"),
+                () -> map.replace(near, "old", "new"),
+                () -> map.delete(far),
+                () -> map.remove(near))) {
+            assertThatThrownBy(write)
+                    .isInstanceOf(TransactionException.class)
+                    .hasMessageContainingAll("[REFUSED XA_UNWRAPPED]", "map 'kv'", "XaResources.of(client)");
+        }
+        assertThat(map.get(near)).isEqualTo("old");
+        stock.end(xid, XAResource.TMSUCCESS);
+        if (commits) {
+            stock.commit(xid, true);
+        } else {
+            stock.rollback(xid);
+        }
+
+        assertThat(rows("kv", near, far)).containsExactly("old", "old");
+        assertThat(List.of(near, far)).noneMatch(grid.kv()::isLocked);
     }
 
     @ParameterizedTest
@@ -415,7 +446,7 @@ class SeveralKeysTest {
         HazelcastInstance writer = grid.newClient();
         try {
             writer.getXAResource().setTransactionTimeout((int) timeout.toSeconds());
-            write(writer.getXAResource(), xid, XAResource.TMNOFLAGS, far);
+            write(XaResources.of(writer), xid, XAResource.TMNOFLAGS, far);
             writer.getXAResource().prepare(xid);
         } finally {
             writer.shutdown();
