@@ -19,6 +19,7 @@
     <spring-6.version>6.2.19</spring-6.version>
     <spring-7.version>7.1.1</spring-7.version>
     <kotlin.version>2.5.0</kotlin.version>
+    <hibernate.version>7.4.17.Final</hibernate.version>
     <narayana.version>7.3.4.Final</narayana.version>
     <jboss-logging.version>3.6.3.Final</jboss-logging.version>
     <reactor.version>3.9.1</reactor.version>
@@ -53,6 +54,8 @@
     </dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${spring-6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>${narayana.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>${jboss-logging.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version><scope>test</scope></dependency>
@@ -134,7 +137,7 @@
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-4.version}</version></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-hazelcast</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-cache</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>
-                <additionalClasspathDependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-7.version}</version></additionalClasspathDependency>
+                <additionalClasspathDependency><groupId>org.springframework</groupId><artifactId>spring-orm</artifactId><version>${spring-7.version}</version></additionalClasspathDependency>
               </additionalClasspathDependencies>
             </configuration>
           </execution>

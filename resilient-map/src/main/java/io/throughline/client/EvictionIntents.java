@@ -5,6 +5,7 @@ import io.throughline.client.direct.DirectMap;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.common.PeriodicTask;
 import io.throughline.mapstore.internal.CacheStore;
 import io.throughline.mapstore.table.IntentRows;
@@ -47,6 +48,9 @@ final class EvictionIntents implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(EvictionIntents.class);
     private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(1);
+
+    /** Any shard can hold an intent, so nobody should wait for one that has just failed. */
+    private static final Duration AVOIDED_AFTER_FAILURE = Duration.ofSeconds(30);
 
     private final CacheShards shards;
     private final Function<String, @Nullable DirectMap> caches;
@@ -143,6 +147,7 @@ final class EvictionIntents implements AutoCloseable {
         private volatile @Nullable String shard;
         private volatile boolean recorded;
         private volatile boolean underWay = true;
+        private volatile boolean withdrawn;
         private volatile boolean old;
         private boolean abandoned;
 
@@ -153,7 +158,13 @@ final class EvictionIntents implements AutoCloseable {
 
         @Override
         public void record() {
-            open.add(this);
+            if (!open.add(this)) {
+                return;
+            }
+            if (withdrawn) {
+                open.remove(this);
+                return;
+            }
             SQLException failure = tryAllShards();
             if (failure != null) {
                 throw new RefusedException(
@@ -174,7 +185,7 @@ final class EvictionIntents implements AutoCloseable {
             underWay = true;
             // The flags are copied, because they may change during the sort.
             List<Lane> all = shards.names().stream()
-                    .map(name -> Map.entry(lane(name), (lane(name).failing ? 2 : 0) + (name.equals(first) ? 0 : 1)))
+                    .map(name -> Map.entry(lane(name), (lane(name).isAvoided() ? 2 : 0) + (name.equals(first) ? 0 : 1)))
                     .sorted(Comparator.comparingInt(Map.Entry::getValue))
                     .map(Map.Entry::getKey)
                     .toList();
@@ -189,7 +200,7 @@ final class EvictionIntents implements AutoCloseable {
                 lane.finished.add(row.id());
             }
             underWay = false;
-            if (!open.contains(this)) {
+            if (withdrawn) {
                 withdraw();
             }
             return failure;
@@ -201,6 +212,7 @@ final class EvictionIntents implements AutoCloseable {
 
         @Override
         public void withdraw() {
+            withdrawn = true;
             open.remove(this);
             String where = shard;
             if (where != null && recorded) {
@@ -252,7 +264,7 @@ final class EvictionIntents implements AutoCloseable {
         private final Lock writing = new ReentrantLock();
         private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
         private final Queue<UUID> finished = new ConcurrentLinkedQueue<>();
-        private volatile boolean failing;
+        private volatile Deadline avoided = Deadline.after(Duration.ZERO);
 
         Lane(String shard) {
             this.shard = shard;
@@ -266,14 +278,17 @@ final class EvictionIntents implements AutoCloseable {
             return own.failure().join();
         }
 
+        boolean isAvoided() {
+            return !avoided.hasPassed();
+        }
+
         void round() {
             write(null, true);
             try {
                 List<Row> claimed = shards.claimOverdue(shard, caches);
-                failing = false;
                 claimed.forEach(this::takeOver);
             } catch (SQLException failure) {
-                failing = true;
+                avoided = Deadline.after(AVOIDED_AFTER_FAILURE);
                 log.debug("The overdue evictions on {} could not be read.", shard, failure);
             }
         }
@@ -324,7 +339,7 @@ final class EvictionIntents implements AutoCloseable {
                 shards.writeIntents(shard, rows, deleted);
                 return null;
             } catch (SQLException | RuntimeException failure) {
-                failing = true;
+                avoided = Deadline.after(AVOIDED_AFTER_FAILURE);
                 finished.addAll(deleted);
                 return failure instanceof SQLException ofShard ? ofShard : new SQLException(failure);
             }

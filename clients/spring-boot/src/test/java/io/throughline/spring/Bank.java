@@ -6,12 +6,15 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -151,6 +154,37 @@ class Bank {
     @CachePut(cacheNames = ACCOUNTS, key = "#id")
     public Account save(long id, long balance, Runnable step) {
         return after(write(id, balance), step);
+    }
+
+    @CacheEvict(cacheNames = ACCOUNTS, allEntries = true, condition = "#result > 0")
+    public int importNothing() {
+        return 0;
+    }
+
+    @CachePut(cacheNames = ACCOUNTS, key = "#id", unless = "#result == null")
+    public @Nullable Account failToRefresh(long id) {
+        return null;
+    }
+
+    @CachePut(cacheNames = ACCOUNTS, key = "#id")
+    @Transactional(readOnly = true)
+    public Account warmUp(long id) {
+        return stored(id);
+    }
+
+    @Cacheable(cacheNames = BRANCHES, key = "#id")
+    public Account findThrough(long id, Supplier<Account> other) {
+        return other.get();
+    }
+
+    /** Spring evaluates the second key between the two evictions. */
+    @Caching(
+            evict = {
+                @CacheEvict(cacheNames = BRANCHES, key = "#id"),
+                @CacheEvict(cacheNames = ACCOUNTS, key = "#key.get()")
+            })
+    public Account changeBoth(long id, long balance, Supplier<Long> key) {
+        return write(id, balance);
     }
 
     @Cacheable(cacheNames = BRANCHES, key = "#id")

@@ -123,6 +123,15 @@ final class GridOfOne implements AutoCloseable {
         }
     }
 
+    void whileLocked(String query, Runnable work) {
+        try (Connection connection = shards.connect(shards.shard("shard-1").primary())) {
+            Queries.execute(connection, "BEGIN; " + query);
+            work.run();
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+
     void awaitNoIntents() {
         await().until(() -> one("SELECT id FROM throughline.eviction_intent WHERE map <> ?", "")
                 .equals("no row"));

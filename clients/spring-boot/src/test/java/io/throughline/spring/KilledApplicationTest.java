@@ -4,6 +4,8 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.spring.Bank.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.table.IntentRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,21 @@ class KilledApplicationTest {
                     .containsExactly(2L, 2L, 2L, 1L);
             assertThat(misses).as("the unchanged account keeps its result").hasValue(3);
             assertThat(bank.findBranch(5, NOTHING).balance()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void nobody_evicts_for_a_method_that_is_only_slow() throws Exception {
+        try (ConfigurableApplicationContext application = grid.run(Bank.Application.class, grid.bankArguments())) {
+            Bank bank = application.getBean(Bank.class);
+            AtomicInteger misses = new AtomicInteger();
+            bank.saveBranch(6, 1, NOTHING);
+            Deadline afterLease = Deadline.after(IntentRows.LEASE.plusSeconds(4));
+
+            bank.saveBranch(7, 1, () -> await().until(afterLease::hasPassed));
+
+            bank.findBranch(6, misses::incrementAndGet);
+            assertThat(misses).hasValue(0);
         }
     }
 

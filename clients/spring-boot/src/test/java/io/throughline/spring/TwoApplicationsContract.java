@@ -10,6 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.MapInterceptor;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.throughline.client.ResilientGrid;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -204,7 +206,8 @@ abstract class TwoApplicationsContract {
     }
 
     @Test
-    void a_method_whose_result_is_its_key_clears_the_cache_only_if_its_commit_is_in_doubt() throws SQLException {
+    void a_method_whose_result_is_its_key_clears_the_cache_after_a_commit_in_doubt_but_not_after_a_rollback()
+            throws SQLException {
         bank.findBranch(id, NOTHING);
 
         assertThatThrownBy(() -> bank.saveBranchInTransaction(id, 2, () -> {
@@ -249,13 +252,73 @@ abstract class TwoApplicationsContract {
     }
 
     @Test
-    void a_slow_method_renews_its_intent() {
-        String due = "SELECT due FROM throughline.eviction_intent WHERE key = ?";
-        bank.change(id, 2, () -> {
-            String first = await().until(() -> grid.one(due, String.valueOf(id)), _ -> true);
-            assertThat(first).isNotEqualTo("no row");
-            await().until(() -> grid.one(due, String.valueOf(id)).compareTo(first) > 0);
+    void a_method_whose_result_is_its_key_clears_the_cache_if_it_fails_and_its_change_is_committed()
+            throws SQLException {
+        Runnable failure = () -> {
+            throw new IllegalStateException();
+        };
+        List<Runnable> changes = List.of(
+                () -> assertThatThrownBy(() -> bank.saveBranch(id, 2, () -> {
+                    transaction.executeWithoutResult(_ -> bank.write(id, 3));
+                    failure.run();
+                })),
+                () -> transaction.executeWithoutResult(_ -> assertThatThrownBy(() -> bank.saveBranch(id, 4, failure))));
+        for (Runnable change : changes) {
+            bank.findBranch(id, NOTHING);
+
+            change.run();
+            grid.awaitNoIntents();
+
+            assertThat(cached(Bank.BRANCHES, id)).isNull();
+        }
+    }
+
+    @Test
+    void a_method_that_returns_evicts_only_what_its_conditions_say() throws SQLException {
+        bank.warmUp(id);
+        Runnable calls = () -> {
+            bank.importNothing();
+            bank.failToRefresh(id);
+        };
+
+        calls.run();
+        transaction.executeWithoutResult(_ -> calls.run());
+        grid.awaitNoIntents();
+
+        assertThat(cached(Bank.ACCOUNTS, id)).isOne();
+    }
+
+    @Test
+    void a_result_that_is_made_from_another_between_their_evictions_does_not_stay() {
+        Supplier<Bank.Account> nested = () -> other.findThrough(id, () -> other.find(id, NOTHING));
+
+        bank.changeBoth(id, 2, () -> {
+            assertThat(nested.get().balance()).isOne();
+            return id;
         });
+
+        assertThat(nested.get().balance()).isEqualTo(2);
+    }
+
+    @Test
+    void a_transaction_goes_on_while_its_first_eviction_waits() {
+        bank.find(id, NOTHING);
+
+        transaction.executeWithoutResult(
+                _ -> grid.whileLocked("SELECT FROM codes.entries WHERE key = '" + id + "' FOR UPDATE", () -> {
+                    double failed = failedRemoves();
+                    bank.change(id, 2, NOTHING);
+                    assertThat(failedRemoves()).isEqualTo(failed);
+                }));
+
+        assertThat(cached(Bank.ACCOUNTS, id)).isNull();
+    }
+
+    private double failedRemoves() {
+        return application.getBean(MeterRegistry.class).find("throughline.client.operation").timers().stream()
+                .filter(timer -> !"done".equals(timer.getId().getTag("outcome")))
+                .mapToLong(Timer::count)
+                .sum();
     }
 
     @Test

@@ -37,7 +37,7 @@ public interface CacheStore extends AutoCloseable {
     interface Intent {
 
         /**
-         * Returns when a shard has stored the intent.
+         * Returns when a shard has stored the intent. A second call does nothing.
          *
          * @throws io.throughline.mapstore.RefusedException if no shard can. It is then tried again in the background.
          */

@@ -28,6 +28,7 @@ record CacheContext(
     }
 
     Invocation begin(Caller caller, MethodRun run) {
-        return new Invocation(caller, Invocation.of(transactions == null ? null : transactions.current()), run, false);
+        return new Invocation(
+                caller, Invocation.of(transactions == null ? null : transactions.current(run)), run, false);
     }
 }

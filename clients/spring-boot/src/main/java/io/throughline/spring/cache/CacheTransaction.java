@@ -1,8 +1,10 @@
 package io.throughline.spring.cache;
 
+import io.throughline.mapstore.internal.CacheStore.Intent;
 import io.throughline.spring.cache.Changes.Change;
 import io.throughline.spring.cache.Changes.Place;
 import io.throughline.spring.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,8 @@ final class CacheTransaction implements Transaction.Participant {
     /** Its snapshot, and the entities that it has loaded, may be as old as this {@link System#nanoTime}. */
     private final OptionalLong begun;
 
-    private final Changes changes = new Changes();
+    private final Map<Place, Change> changes = new HashMap<>();
+    private final List<Intent> ofUnknownKeys = new ArrayList<>();
     private final Map<Place, Result> results = new HashMap<>();
     private boolean open = true;
     private boolean committed;
@@ -37,32 +40,38 @@ final class CacheTransaction implements Transaction.Participant {
     }
 
     /** Tells whether the shared row may be older than what this transaction has written. */
-    boolean hasChanged(Place place) {
-        return changes.include(place);
+    synchronized boolean hasChanged(Place place) {
+        return changes.containsKey(place) || changes.containsKey(new Place(place.cache(), null));
+    }
+
+    /** Returns null unless the transaction is open, and will evict exactly this place. */
+    synchronized @Nullable Change changeOf(Place place) {
+        return open ? changes.get(place) : null;
     }
 
     synchronized @Nullable Result resultOf(Place place) {
         return results.get(place);
     }
 
-    /** Returns false if the transaction has ended, and so will not evict the place. A change that is new has its intent recorded. */
-    boolean note(Change change) {
-        boolean isNew;
-        synchronized (this) {
-            if (!open) {
-                return false;
-            }
+    /** Takes a change and its intent over. It returns false, and does not, if the transaction has ended. */
+    synchronized boolean note(Change change) {
+        if (open) {
             Place place = change.place();
             if (place.row() == null) {
                 results.keySet().removeIf(other -> other.cache().equals(place.cache()));
             }
             results.remove(place);
-            isNew = changes.add(change);
+            Change earlier = changes.putIfAbsent(place, change);
+            if (earlier != null && !earlier.intent().equals(change.intent())) {
+                change.intent().withdraw();
+            }
         }
-        if (isNew) {
-            change.intent().record();
-        }
-        return true;
+        return open;
+    }
+
+    /** As {@link #note}, for a method that has failed before its result told its key. A commit empties that cache. */
+    synchronized boolean noteUnknownKey(Intent intent) {
+        return open && ofUnknownKeys.add(intent);
     }
 
     /** A result that comes after the commit is stored at once. */
@@ -80,7 +89,7 @@ final class CacheTransaction implements Transaction.Participant {
 
     @Override
     public synchronized boolean hasResults() {
-        return results.keySet().stream().anyMatch(place -> !changes.include(place));
+        return results.keySet().stream().anyMatch(place -> !hasChanged(place));
     }
 
     /** The results are computed again. The changes stay, because a needless eviction costs only a miss. */
@@ -99,11 +108,13 @@ final class CacheTransaction implements Transaction.Participant {
             open = false;
             committed = hasCommitted;
             read = results.values().stream()
-                    .filter(result -> hasCommitted && !changes.include(result.place()))
+                    .filter(result -> hasCommitted && !hasChanged(result.place()))
                     .toList();
             results.clear();
         }
-        changes.ended(false);
+        // Nothing is added to these any more.
+        Changes.evict(changes.values(), 0);
+        ofUnknownKeys.forEach(hasCommitted ? Intent::carryOut : Intent::withdraw);
         store(read);
     }
 

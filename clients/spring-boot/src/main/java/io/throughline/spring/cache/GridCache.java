@@ -12,6 +12,7 @@ import io.throughline.spring.cache.CacheTransaction.Result;
 import io.throughline.spring.cache.Changes.Change;
 import io.throughline.spring.cache.Changes.Place;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -49,6 +51,7 @@ final class GridCache implements Cache {
     private static final Logger LOG = LoggerFactory.getLogger(GridCache.class);
 
     private static final int WRITES_AT_ONCE = 256;
+    private static final Duration PATIENCE_IN_TRANSACTION = Duration.ofSeconds(2);
 
     private final String name;
     private final CacheRows rows;
@@ -214,8 +217,9 @@ final class GridCache implements Cache {
     private boolean store(Object row, Object value, Invocation call) {
         boolean stored = join(
                 counted(rows.fill(row, value, call.run().since(), call.caller().replaces())));
-        if (stored) {
-            call.changes().settle(place(row));
+        Change announced = stored ? call.changes().take(place(row)) : null;
+        if (announced != null) {
+            announced.intent().withdraw();
         }
         return stored;
     }
@@ -289,29 +293,57 @@ final class GridCache implements Cache {
      * @param guaranteed whether the caller relies on the result being gone at once, which is how Spring evicts before a method runs
      */
     private void evict(@Nullable Object row, Invocation call, boolean guaranteed) {
-        boolean repeats = call.transaction() != null && isEvictedWithTransaction(row, call);
+        CacheTransaction transaction = call.transaction();
+        Change change = transaction == null && call.caller().isDirect() ? null : changeOf(row, call);
+        boolean repeats = transaction != null && (change == null || transaction.note(change));
+        if (repeats && change != null) {
+            change.intent().record();
+        }
+        if (repeats && !guaranteed) {
+            evictForNow(row);
+            return;
+        }
         try {
             evictNow(row);
-            call.changes().settle(place(row));
         } catch (RuntimeException failure) {
-            if (!repeats && !call.caller().isDirect()) {
+            if (!repeats && change != null) {
                 // The method's change stands, and the error handler may hide the failure.
-                Optional.ofNullable(call.changes().take(place(row)))
-                        .or(() -> Optional.ofNullable(rows.intend(row)))
-                        .ifPresent(Intent::carryOut);
+                change.intent().carryOut();
             }
-            if (guaranteed || !repeats) {
-                throw failure;
-            }
-            LOG.debug("cache '{}': an eviction has failed, and is repeated when its transaction ends", name, failure);
+            throw failure;
+        }
+        if (repeats || change == null) {
+            return;
+        }
+        if (guaranteed) {
+            call.changes().evictedBefore(change.place());
+        } else if (call.run().hasAnnounced()) {
+            call.changes().evictedAfter(change);
         }
     }
 
-    /** Returns false if the call has no transaction that is still open. */
-    private boolean isEvictedWithTransaction(@Nullable Object row, Invocation call) {
+    /** A transaction holds its locks meanwhile, and evicts again at its end. So it does not wait long for a shard that fails. */
+    private void evictForNow(@Nullable Object row) {
+        CompletableFuture.completedFuture(row)
+                .thenCompose(this::evictAsync)
+                .orTimeout(PATIENCE_IN_TRANSACTION.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.debug("cache '{}': an eviction is left to the end of its transaction", name, failure);
+                    return null;
+                })
+                .join();
+    }
+
+    /** Returns the change that was announced or made earlier, or else a new one. */
+    private @Nullable Change changeOf(@Nullable Object row, Invocation call) {
+        Change announced = call.changes().take(place(row));
+        Change known = announced == null ? ofTransaction(row, call) : announced;
+        return known == null ? change(row) : known;
+    }
+
+    private @Nullable Change ofTransaction(@Nullable Object row, Invocation call) {
         CacheTransaction transaction = call.transaction();
-        Change change = transaction == null ? null : change(row);
-        return transaction != null && (change == null || transaction.note(change));
+        return transaction == null ? null : transaction.changeOf(place(row));
     }
 
     /** Returns null if no row can have the key. */
@@ -322,8 +354,8 @@ final class GridCache implements Cache {
 
     /** Has a key evicted when the method or its transaction ends, even if this application dies before that. */
     private void announce(@Nullable Object row, Invocation call) {
-        Change change = isEvictedWithTransaction(row, call) ? null : change(row);
-        if (change != null && call.changes().add(change)) {
+        Change change = ofTransaction(row, call) == null ? change(row) : null;
+        if (change != null && call.changes().announce(change)) {
             change.intent().record();
         }
     }
@@ -332,7 +364,7 @@ final class GridCache implements Cache {
     void announceAll(Invocation call, boolean all) {
         if (!all) {
             Intent intent = Objects.requireNonNull(rows.intend(null));
-            call.changes().addUnknownKey(intent);
+            call.changes().announceUnknownKey(intent);
             intent.record();
         } else if (canBeCleared()) {
             announce(null, call);
@@ -374,12 +406,13 @@ final class GridCache implements Cache {
         return config.wholeMapCalls() == WholeMapCalls.STORED;
     }
 
-    /** Returns when each eviction has taken place, or has been left to the background. */
-    void evictAtEnd(List<Change> changes) {
+    /** Returns the changes that are evicted. The others are left to the background. */
+    List<Change> evictAtEnd(List<Change> changes) {
+        List<Change> evicted = new ArrayList<>();
         together(changes, change -> evictAsync(change.key()), (change, failure) -> {
             Object key = change.key();
             if (failure == null) {
-                change.intent().withdraw();
+                evicted.add(change);
                 return;
             }
             change.intent().carryOut();
@@ -391,9 +424,10 @@ final class GridCache implements Cache {
                 }
             });
         });
+        return evicted;
     }
 
-    private CompletableFuture<?> evictAsync(@Nullable Object row) {
+    private CompletableFuture<Void> evictAsync(@Nullable Object row) {
         return row == null
                 ? CompletableFuture.runAsync(rows::clear, Thread::startVirtualThread)
                 : rows.removeAsync(row).thenRun(meters.evictions()::increment);

@@ -31,8 +31,8 @@ record Invocation(Caller caller, @Nullable CacheTransaction ofThread, MethodRun 
     }
 
     /** Returns what the method must evict when it ends. */
-    Changes changes() {
-        return (Changes) run.participant(Changes::new);
+    MethodChanges changes() {
+        return (MethodChanges) run.participant(() -> new MethodChanges(this::transaction));
     }
 
     /** The value of a put may differ from what its transaction commits, for example by a version that is raised at the flush. */

@@ -3,9 +3,11 @@ package io.throughline.spring.transaction;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,54 +18,63 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MethodRun {
 
-    /** What the caches keep for a method that puts or evicts. Neither call may throw. */
-    public interface Participant {
-
-        /** @param commitInDoubt whether the method has failed because the answer to a commit was lost */
-        void ended(boolean commitInDoubt);
-
-        /** Says that the method will not run. */
-        void calledOff();
+    /** How a run has ended. */
+    public enum Ending {
+        CALLED_OFF,
+        RETURNED,
+        FAILED,
+        /** A transaction of the method has committed before the failure, or the answer to its commit was lost. */
+        FAILED_AFTER_COMMIT
     }
 
-    private record Counts(AtomicLong begun, AtomicLong commits, AtomicLong rolledBack) {}
+    /** What the caches keep for a method that puts or evicts. */
+    public interface Participant {
 
-    private record Start(long nanos, Counts counts, long begun, long commits, long rolledBack) {
+        /** It must throw nothing. */
+        void ended(Ending ending);
+    }
+
+    /** What has happened to a transaction that can write. */
+    enum Event {
+        BEGIN,
+        COMMIT_SENT,
+        COMMIT,
+        ROLLBACK
+    }
+
+    /** @param counts the thread's own, by {@link Event} */
+    private record Start(long nanos, AtomicLongArray counts, List<Long> before) {
         static Start now() {
-            Counts counts = OF_THREAD.get();
+            AtomicLongArray counts = OF_THREAD.get();
             return new Start(
                     System.nanoTime(),
                     counts,
-                    counts.begun().get(),
-                    counts.commits().get(),
-                    counts.rolledBack().get());
+                    IntStream.range(0, counts.length()).mapToObj(counts::get).toList());
+        }
+
+        boolean isFollowedBy(Event event) {
+            return counts.get(event.ordinal()) != before.get(event.ordinal());
         }
     }
 
     private static final int MOST_CAUSES = 20;
 
-    private static final ThreadLocal<Counts> OF_THREAD =
-            ThreadLocal.withInitial(() -> new Counts(new AtomicLong(), new AtomicLong(), new AtomicLong()));
+    private static final ThreadLocal<AtomicLongArray> OF_THREAD =
+            ThreadLocal.withInitial(() -> new AtomicLongArray(Event.values().length));
 
     private static final ScopedValue<MethodRun> INTERCEPTED = ScopedValue.newInstance();
     private static final ScopedValue<MethodRun> RUNNING = ScopedValue.newInstance();
 
     private final List<Runnable> announcements = new CopyOnWriteArrayList<>();
     private volatile Start start = Start.now();
+    private volatile OptionalLong oldestEntities = OptionalLong.empty();
+    private volatile boolean announced;
     private volatile boolean mayRunReactiveTransaction;
     private volatile @Nullable Transaction reactiveTransaction;
     private volatile @Nullable Participant participant;
 
-    static void noteBegin() {
-        OF_THREAD.get().begun().incrementAndGet();
-    }
-
-    static void noteCommit() {
-        OF_THREAD.get().commits().incrementAndGet();
-    }
-
-    static void noteRollback() {
-        OF_THREAD.get().rolledBack().incrementAndGet();
+    static void note(Event event) {
+        OF_THREAD.get().incrementAndGet(event.ordinal());
     }
 
     static boolean anyIsRunning() {
@@ -95,14 +106,20 @@ public final class MethodRun {
         return !announcements.isEmpty();
     }
 
+    /** Tells whether {@link #announce} has run, so that {@link #end} will follow. */
+    public boolean hasAnnounced() {
+        return announced;
+    }
+
     /** Must be called before the method's work begins. If it throws, that work must not be done. */
     public void announce() {
         try {
             announcements.forEach(Runnable::run);
+            announced = true;
         } catch (RuntimeException refused) {
             Participant changes = participant;
             if (changes != null) {
-                changes.calledOff();
+                changes.ended(Ending.CALLED_OFF);
             }
             throw refused;
         }
@@ -112,15 +129,18 @@ public final class MethodRun {
     public void end(@Nullable Throwable failure) {
         Participant changes = participant;
         if (changes != null) {
-            Start from = start;
-            boolean mayHaveCommitted =
-                    mayRunReactiveTransaction || from.counts().commits().get() != from.commits();
-            changes.ended(mayHaveCommitted && isLostConnection(failure));
+            changes.ended(failure == null ? Ending.RETURNED : endingWith(failure));
         }
     }
 
+    private Ending endingWith(Throwable failure) {
+        boolean inDoubt =
+                (mayRunReactiveTransaction || start.isFollowedBy(Event.COMMIT_SENT)) && isLostConnection(failure);
+        return inDoubt || start.isFollowedBy(Event.COMMIT) ? Ending.FAILED_AFTER_COMMIT : Ending.FAILED;
+    }
+
     /** The SQL standard's class 08 is that of connections, and PostgreSQL ends a session with 57P. */
-    private static boolean isLostConnection(@Nullable Throwable failure) {
+    private static boolean isLostConnection(Throwable failure) {
         return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
                 .limit(MOST_CAUSES)
                 .anyMatch(cause -> cause instanceof IOException
@@ -147,18 +167,21 @@ public final class MethodRun {
         return reactiveTransaction;
     }
 
-    /** Returns a {@link System#nanoTime} before the method began to read. */
+    /** Says that the method may get entities which were loaded at this {@link System#nanoTime}. */
+    void mayReadAsOf(long nanos) {
+        oldestEntities = OptionalLong.of(nanos);
+    }
+
+    /** Returns a {@link System#nanoTime} before anything was read that the method may use. */
     public long since() {
-        return start.nanos();
+        return oldestEntities.orElse(start.nanos());
     }
 
     public boolean mayHaveRunTransaction() {
-        Start from = start;
-        return mayRunReactiveTransaction || from.counts().begun().get() != from.begun();
+        return mayRunReactiveTransaction || start.isFollowedBy(Event.BEGIN);
     }
 
     public boolean hasRolledBackWrites() {
-        Start from = start;
-        return from.counts().rolledBack().get() != from.rolledBack();
+        return start.isFollowedBy(Event.ROLLBACK);
     }
 }

@@ -4,7 +4,9 @@ import static io.throughline.spring.transaction.Callbacks.call;
 import static io.throughline.spring.transaction.Callbacks.method;
 import static io.throughline.spring.transaction.Callbacks.type;
 
+import io.throughline.spring.transaction.MethodRun.Event;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,11 @@ public final class SpringTransactions {
     private final Method register = method(OF_THREAD, "registerSynchronization", synchronization);
     private final Method isNew = method(PACKAGE + "TransactionExecution", "isNewTransaction");
     private final AbortedConnections connections = new AbortedConnections();
+    private final @Nullable PersistenceContexts contexts = PersistenceContexts.ifPresent();
+
+    @SuppressWarnings("ThreadLocalUsage") // Each application context has its own listener.
+    private final ThreadLocal<Long> beginning = new ThreadLocal<>();
+
     private volatile @Nullable JtaTransactions jta;
     private volatile boolean reactive;
 
@@ -42,10 +49,13 @@ public final class SpringTransactions {
     }
 
     /**
-     * Lets a transaction manager tell when its transactions begin and roll back. It does nothing for other beans. A proxy's target comes
-     * here by itself, and may not exist yet.
+     * Lets a transaction manager tell when its transactions begin and roll back. A factory of JPA tells when it opens a context. A
+     * proxy's target comes here by itself, and may not exist yet.
      */
     public void listenTo(Object bean) {
+        if (contexts != null) {
+            contexts.listenTo(bean);
+        }
         if (reactiveManager.isInstance(bean)) {
             reactive = true;
         }
@@ -59,30 +69,66 @@ public final class SpringTransactions {
     }
 
     private void hear(String callback, Object[] arguments) {
-        if (callback.equals("afterBegin")) {
-            MethodRun.noteBegin();
-            // A savepoint begins nothing, and the second argument is the failure of the begin.
-            if ((Boolean) call(isNew, arguments[0]) && arguments[1] == null && isActive() && known() == null) {
-                var _ = register(Transaction.beginningNow(
-                        () -> connections.anyIn(((Map<?, ?>) call(resources, null)).values())));
+        switch (callback) {
+            // Afterwards, the transaction's own JPA context would be among the older ones.
+            case "beforeBegin" -> beginning.set(oldestEntities(System.nanoTime()));
+            case "afterBegin" -> {
+                noteIfItCanWrite(Event.BEGIN, arguments[0]);
+                // A savepoint begins nothing, and the second argument is the failure of the begin.
+                if ((Boolean) call(isNew, arguments[0]) && arguments[1] == null && isActive() && known() == null) {
+                    var _ = register(Transaction.beginning(beginning.get(), () -> connections.anyIn(resources())));
+                }
             }
-        } else if (callback.equals("afterRollback") && !(Boolean) call(isReadOnly, arguments[0])) {
-            MethodRun.noteRollback();
+            case "afterRollback" -> noteIfItCanWrite(Event.ROLLBACK, arguments[0]);
+            default -> {}
         }
+    }
+
+    private void noteIfItCanWrite(Event event, Object transaction) {
+        if (!(Boolean) call(isReadOnly, transaction)) {
+            MethodRun.note(event);
+        }
+    }
+
+    private Collection<?> resources() {
+        return ((Map<?, ?>) call(resources, null)).values();
+    }
+
+    private long oldestEntities(long now) {
+        return contexts == null ? now : contexts.oldestIn(resources(), now);
     }
 
     public boolean includeReactiveOnes() {
         return reactive;
     }
 
-    public @Nullable Transaction current() {
+    /** Returns the thread's transaction. If there is none, the run learns how old the thread's entities are. */
+    public @Nullable Transaction current(MethodRun run) {
         boolean active = isActive();
         Transaction known = active ? known() : null;
         JtaTransactions outside = jta;
         if (known == null && outside != null) {
             known = outside.current();
         }
-        return known == null && active ? register(Transaction.foundUnderWay()) : known;
+        if (known != null) {
+            return known;
+        }
+        if ((Boolean) call(isActual, null)) {
+            Transaction found = Transaction.foundUnderWay();
+            if (active) {
+                return register(found);
+            }
+            // In afterCompletion, and so in an event's listener, the transaction has ended but its entities are still
+            // there.
+            found.complete(false);
+            return found;
+        }
+        long now = System.nanoTime();
+        long oldest = oldestEntities(now);
+        if (oldest != now) {
+            run.mayReadAsOf(oldest);
+        }
+        return null;
     }
 
     private boolean isActive() {

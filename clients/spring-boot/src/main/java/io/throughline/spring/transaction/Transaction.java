@@ -1,5 +1,6 @@
 package io.throughline.spring.transaction;
 
+import io.throughline.spring.transaction.MethodRun.Event;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -34,9 +35,12 @@ public final class Transaction implements Callbacks.Receiver {
         this.isAborted = isAborted;
     }
 
-    /** @param isAborted tells just before the commit whether the database will roll back instead, without an error */
-    static Transaction beginningNow(BooleanSupplier isAborted) {
-        return new Transaction(OptionalLong.of(System.nanoTime()), isAborted);
+    /**
+     * @param since a {@link System#nanoTime} before anything was read that the transaction may use
+     * @param isAborted tells just before the commit whether the database will roll back instead, without an error
+     */
+    static Transaction beginning(long since, BooleanSupplier isAborted) {
+        return new Transaction(OptionalLong.of(since), isAborted);
     }
 
     /** Nobody knows how old its snapshot is, so it stores no result. Only {@code afterCompletion} proves that it has ended. */
@@ -73,6 +77,9 @@ public final class Transaction implements Callbacks.Receiver {
                 }
             }
             case "afterCommit" -> {
+                if (commitsWrites && !aborted) {
+                    MethodRun.note(Event.COMMIT);
+                }
                 if (caches != null && begun.isPresent()) {
                     caches.ended(!aborted);
                 }
@@ -85,10 +92,10 @@ public final class Transaction implements Callbacks.Receiver {
 
     /** The database is asked only if a result depends on the answer. */
     private void beforeCommitOfWrites(boolean hasResults) {
-        MethodRun.noteCommit();
+        MethodRun.note(Event.COMMIT_SENT);
         if ((hasResults || MethodRun.anyIsRunning()) && isAborted.getAsBoolean()) {
             aborted = true;
-            MethodRun.noteRollback();
+            MethodRun.note(Event.ROLLBACK);
         }
     }
 
