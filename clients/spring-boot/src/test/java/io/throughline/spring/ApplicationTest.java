@@ -136,6 +136,17 @@ class ApplicationTest {
     }
 
     @Test
+    void a_put_of_what_the_map_cannot_hold_evicts_the_older_result() {
+        Cache cache =
+                Objects.requireNonNull(application.getBean(CacheManager.class).getCache("words"));
+        cache.put("replaced", "old");
+
+        assertThatThrownBy(() -> cache.put("replaced", null)).hasMessageContaining("a null result has no value");
+
+        assertThat(cache.get("replaced")).isNull();
+    }
+
+    @Test
     void results_come_back_as_what_the_method_returns() {
         for (int call = 0; call < 2; call++) {
             assertThat(prices.history(5)).containsExactly(Prices.EURO, Prices.EURO);

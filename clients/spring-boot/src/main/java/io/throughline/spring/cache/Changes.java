@@ -40,7 +40,7 @@ final class Changes {
                                     change -> change.place().cache()))
                             .entrySet()
                             .stream()
-                            .flatMap(ofCache -> ofCache.getKey().evictAtEnd(ofCache.getValue()).stream())
+                            .flatMap(ofCache -> ofCache.getKey().evictions().evictAtEnd(ofCache.getValue()).stream())
                             .toList();
         }
         evicted.forEach(change -> change.intent().withdraw());

@@ -4,37 +4,25 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.internal.CacheStore;
-import io.throughline.mapstore.internal.CacheStore.Intent;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.spring.cache.CacheTransaction.Result;
 import io.throughline.spring.cache.Changes.Change;
 import io.throughline.spring.cache.Changes.Place;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
-import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
@@ -48,14 +36,9 @@ import org.springframework.cache.support.SimpleValueWrapper;
  */
 final class GridCache implements Cache {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GridCache.class);
-
-    private static final int WRITES_AT_ONCE = 256;
-    private static final Duration PATIENCE_IN_TRANSACTION = Duration.ofSeconds(2);
-
     private final String name;
     private final CacheRows rows;
-    private final GridMapConfig config;
+    private final CacheEvictions evictions;
     private final KeyType keys;
     private final SerializedCopies copies;
     private final CacheValue values;
@@ -74,13 +57,17 @@ final class GridCache implements Cache {
                     + " Take it out of throughline.cache.maps.");
         }
         this.name = config.name();
-        this.config = config;
         this.context = context;
         this.keys = KeyType.of(config.keyFormat());
         this.copies = new SerializedCopies(context.hazelcast());
         this.values = new CacheValue(name, config.valueFormat(), copies);
         this.meters = CacheMeters.of(context.meters(), name);
         this.rows = new CacheRows(grid, store, config, ttl, values, context.hazelcast());
+        this.evictions = new CacheEvictions(this, config, rows, meters, context);
+    }
+
+    CacheEvictions evictions() {
+        return evictions;
     }
 
     @Override
@@ -165,10 +152,18 @@ final class GridCache implements Cache {
     }
 
     private void write(Object key, @Nullable Object result, Invocation call) {
-        Optional<Object> value = values.stored(result, call.caller());
         if (call.caller().replaces()) {
-            replace(keyOf(key), value.orElse(null), call);
-        } else if (value.isPresent() && !call.run().hasRolledBackWrites()) {
+            Object row = keyOf(key);
+            Object value = null;
+            try {
+                value = values.stored(result, call.caller()).orElse(null);
+            } finally {
+                replace(row, value, call);
+            }
+            return;
+        }
+        Optional<Object> value = values.stored(result, call.caller());
+        if (value.isPresent() && !call.run().hasRolledBackWrites()) {
             fill(keyOf(key), value.get(), call);
         }
     }
@@ -177,7 +172,7 @@ final class GridCache implements Cache {
     private void replace(Object row, @Nullable Object value, Invocation call) {
         CacheTransaction transaction = call.transaction();
         if (value == null || call.involvesTransaction()) {
-            evict(row, call, false);
+            evictions.evict(row, call, false);
             if (transaction != null && value != null && !call.run().hasRolledBackWrites()) {
                 transaction.keep(result(row, value, System.nanoTime()));
             }
@@ -194,7 +189,7 @@ final class GridCache implements Cache {
         } finally {
             // The grid may also refuse a result, for example for its size.
             if (!stored) {
-                evict(row, call, false);
+                evictions.evict(row, call, false);
             }
         }
     }
@@ -215,7 +210,7 @@ final class GridCache implements Cache {
 
     /** Returns false if the row has changed since the method began. */
     private boolean store(Object row, Object value, Invocation call) {
-        boolean stored = join(
+        boolean stored = SharedCommits.join(
                 counted(rows.fill(row, value, call.run().since(), call.caller().replaces())));
         Change announced = stored ? call.changes().take(place(row)) : null;
         if (announced != null) {
@@ -274,7 +269,7 @@ final class GridCache implements Cache {
     private void evictKey(Object key, boolean guaranteed) {
         Invocation call = reader();
         if (!call.announces()) {
-            evict(keyOf(key), call, guaranteed);
+            evictions.evict(keyOf(key), call, guaranteed);
             return;
         }
         Object row;
@@ -282,102 +277,10 @@ final class GridCache implements Cache {
             row = keyOf(key);
         } catch (IllegalArgumentException _) {
             // The eviction itself reports that, unless the method mends the key.
-            announceAll(call, false);
+            evictions.announceAll(call, false);
             return;
         }
-        announce(row, call);
-    }
-
-    /**
-     * @param row null for the whole cache
-     * @param guaranteed whether the caller relies on the result being gone at once, which is how Spring evicts before a method runs
-     */
-    private void evict(@Nullable Object row, Invocation call, boolean guaranteed) {
-        CacheTransaction transaction = call.transaction();
-        Change change = transaction == null && call.caller().isDirect() ? null : changeOf(row, call);
-        boolean repeats = transaction != null && (change == null || transaction.note(change));
-        if (repeats && change != null) {
-            change.intent().record();
-        }
-        if (repeats && !guaranteed) {
-            evictForNow(row);
-            return;
-        }
-        try {
-            evictNow(row);
-        } catch (RuntimeException failure) {
-            if (!repeats && change != null) {
-                // The method's change stands, and the error handler may hide the failure.
-                change.intent().carryOut();
-            }
-            throw failure;
-        }
-        if (repeats || change == null) {
-            return;
-        }
-        if (guaranteed) {
-            call.changes().evictedBefore(change.place());
-        } else if (call.run().hasAnnounced()) {
-            call.changes().evictedAfter(change);
-        }
-    }
-
-    /** A transaction holds its locks meanwhile, and evicts again at its end. So it does not wait long for a shard that fails. */
-    private void evictForNow(@Nullable Object row) {
-        CompletableFuture.completedFuture(row)
-                .thenCompose(this::evictAsync)
-                .orTimeout(PATIENCE_IN_TRANSACTION.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> {
-                    LOG.debug("cache '{}': an eviction is left to the end of its transaction", name, failure);
-                    return null;
-                })
-                .join();
-    }
-
-    /** Returns the change that was announced or made earlier, or else a new one. */
-    private @Nullable Change changeOf(@Nullable Object row, Invocation call) {
-        Change announced = call.changes().take(place(row));
-        Change known = announced == null ? ofTransaction(row, call) : announced;
-        return known == null ? change(row) : known;
-    }
-
-    private @Nullable Change ofTransaction(@Nullable Object row, Invocation call) {
-        CacheTransaction transaction = call.transaction();
-        return transaction == null ? null : transaction.changeOf(place(row));
-    }
-
-    /** Returns null if no row can have the key. */
-    private @Nullable Change change(@Nullable Object row) {
-        Intent intent = rows.intend(row);
-        return intent == null ? null : new Change(place(row), row, intent);
-    }
-
-    /** Has a key evicted when the method or its transaction ends, even if this application dies before that. */
-    private void announce(@Nullable Object row, Invocation call) {
-        Change change = ofTransaction(row, call) == null ? change(row) : null;
-        if (change != null && call.changes().announce(change)) {
-            change.intent().record();
-        }
-    }
-
-    /** @param all false if the method changes only a key that is still unknown */
-    void announceAll(Invocation call, boolean all) {
-        if (!all) {
-            Intent intent = Objects.requireNonNull(rows.intend(null));
-            call.changes().announceUnknownKey(intent);
-            intent.record();
-        } else if (canBeCleared()) {
-            announce(null, call);
-        }
-    }
-
-    private void evictNow(@Nullable Object row) {
-        if (row == null) {
-            rows.clear();
-        } else {
-            rows.remove(row);
-            meters.evictions().increment();
-        }
+        evictions.announce(row, call);
     }
 
     /** Needs the members, as it has no fallback. */
@@ -393,95 +296,27 @@ final class GridCache implements Cache {
     }
 
     private void clear(boolean guaranteed) {
-        if (!canBeCleared()) {
+        if (!evictions.canClear()) {
             throw new UnsupportedOperationException("cache '" + name
                     + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
                     + " throughline.yaml, or evict the keys.");
         }
-        evict(null, reader(), guaranteed);
-    }
-
-    /** Otherwise the map's clear would leave the rows of all results that are not in memory. */
-    private boolean canBeCleared() {
-        return config.wholeMapCalls() == WholeMapCalls.STORED;
-    }
-
-    /** Returns the changes that are evicted. The others are left to the background. */
-    List<Change> evictAtEnd(List<Change> changes) {
-        List<Change> evicted = new ArrayList<>();
-        together(changes, change -> evictAsync(change.key()), (change, failure) -> {
-            Object key = change.key();
-            if (failure == null) {
-                evicted.add(change);
-                return;
-            }
-            change.intent().carryOut();
-            report("an eviction has failed, and is repeated in the background", handler -> {
-                if (key == null) {
-                    handler.handleCacheClearError(failure, this);
-                } else {
-                    handler.handleCacheEvictError(failure, this, key);
-                }
-            });
-        });
-        return evicted;
-    }
-
-    private CompletableFuture<Void> evictAsync(@Nullable Object row) {
-        return row == null
-                ? CompletableFuture.runAsync(rows::clear, Thread::startVirtualThread)
-                : rows.removeAsync(row).thenRun(meters.evictions()::increment);
+        evictions.evict(null, reader(), guaranteed);
     }
 
     /** @param begun the {@link System#nanoTime} of the transaction's start */
     void fillAtEnd(List<Result> results, long begun) {
-        together(
+        SharedCommits.write(
                 results,
                 result -> counted(rows.fill(result.key(), result.value(), begun, false)),
                 (result, failure) -> {
                     if (failure != null) {
-                        report(
+                        context.report(
+                                name,
                                 "a transaction's result is not stored",
                                 handler -> handler.handleCachePutError(failure, this, result.key(), result.value()));
                     }
                 });
-    }
-
-    /** Starts many writes before it waits for one, so that they share commits. */
-    private static <T> void together(
-            List<T> items, Function<T, CompletableFuture<?>> write, BiConsumer<T, @Nullable RuntimeException> ended) {
-        items.stream().gather(Gatherers.windowFixed(WRITES_AT_ONCE)).forEach(window -> {
-            List<CompletableFuture<?>> started = window.stream()
-                    .<CompletableFuture<?>>map(
-                            item -> CompletableFuture.completedFuture(item).thenCompose(write::apply))
-                    .toList();
-            for (int index = 0; index < window.size(); index++) {
-                RuntimeException failure = null;
-                try {
-                    var _ = join(started.get(index));
-                } catch (RuntimeException failed) {
-                    failure = failed;
-                }
-                ended.accept(window.get(index), failure);
-            }
-        });
-    }
-
-    private static <T> T join(CompletableFuture<T> write) {
-        try {
-            return write.join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
-        }
-    }
-
-    /** The interceptor's call has returned, so this passes a failure to the application's handler itself. */
-    private void report(String what, Consumer<CacheErrorHandler> failure) {
-        try {
-            failure.accept(context.errors().get());
-        } catch (RuntimeException unhandled) {
-            LOG.error("cache '{}': {}.", name, what, unhandled);
-        }
     }
 
     private Object keyOf(Object key) {
@@ -507,7 +342,7 @@ final class GridCache implements Cache {
         return keys.isSerialized() ? copies.bytes(row) : row;
     }
 
-    private Place place(@Nullable Object row) {
+    Place place(@Nullable Object row) {
         return new Place(this, row == null ? null : identity(row));
     }
 

@@ -157,7 +157,7 @@ final class GridCacheManager implements GridCaches {
             return;
         }
         if (key == null) {
-            require(cache.getName()).announceAll(call, all);
+            require(cache.getName()).evictions().announceAll(call, all);
         } else {
             // A decorator may change the key, for example by a tenant's prefix.
             var _ = new MethodCache(decorated, current, call.announcing()).evictIfPresent(key);

@@ -3,11 +3,11 @@ package io.throughline.spring.transaction;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,25 +42,21 @@ public final class MethodRun {
         ROLLBACK
     }
 
-    /** @param counts the thread's own, by {@link Event} */
-    private record Start(long nanos, AtomicLongArray counts, List<Long> before) {
+    /** @param latest the {@link System#nanoTime} of each event's last occurrence on the method's thread */
+    private record Start(long nanos, Map<Event, Long> latest) {
         static Start now() {
-            AtomicLongArray counts = OF_THREAD.get();
-            return new Start(
-                    System.nanoTime(),
-                    counts,
-                    IntStream.range(0, counts.length()).mapToObj(counts::get).toList());
+            return new Start(System.nanoTime(), OF_THREAD.get());
         }
 
         boolean isFollowedBy(Event event) {
-            return counts.get(event.ordinal()) != before.get(event.ordinal());
+            Long last = latest.get(event);
+            return last != null && last - nanos >= 0;
         }
     }
 
     private static final int MOST_CAUSES = 20;
 
-    private static final ThreadLocal<AtomicLongArray> OF_THREAD =
-            ThreadLocal.withInitial(() -> new AtomicLongArray(Event.values().length));
+    private static final ThreadLocal<Map<Event, Long>> OF_THREAD = ThreadLocal.withInitial(ConcurrentHashMap::new);
 
     private static final ScopedValue<MethodRun> INTERCEPTED = ScopedValue.newInstance();
     private static final ScopedValue<MethodRun> RUNNING = ScopedValue.newInstance();
@@ -74,7 +70,7 @@ public final class MethodRun {
     private volatile @Nullable Participant participant;
 
     static void note(Event event) {
-        OF_THREAD.get().incrementAndGet(event.ordinal());
+        OF_THREAD.get().put(event, System.nanoTime());
     }
 
     static boolean anyIsRunning() {
