@@ -125,10 +125,7 @@ final class EvictionIntents implements AutoCloseable {
         List<CompletableFuture<?>> started = new ArrayList<>();
         for (Intent intent : open) {
             if (intent.takeIfAbandoned()) {
-                started.add(evictor.apply(intent.row).handle((_, failure) -> {
-                    intent.evicted(failure);
-                    return true;
-                }));
+                started.add(intent.evict());
             }
         }
         return started;
@@ -227,13 +224,25 @@ final class EvictionIntents implements AutoCloseable {
             open.add(this);
         }
 
+        @Override
+        public void carryOutNow() {
+            var _ = evict().join();
+        }
+
+        CompletableFuture<Boolean> evict() {
+            return evictor.apply(row).handle((_, failure) -> {
+                evicted(failure);
+                return failure == null;
+            });
+        }
+
         synchronized boolean takeIfAbandoned() {
             boolean was = abandoned;
             abandoned = false;
             return was;
         }
 
-        void evicted(@Nullable Throwable failure) {
+        private void evicted(@Nullable Throwable failure) {
             if (failure == null) {
                 withdraw();
             } else if ((failure instanceof CompletionException ? failure.getCause() : failure)

@@ -220,7 +220,6 @@ abstract class TwoApplicationsContract {
         assertThatThrownBy(() -> ScopedValue.where(Bank.LOSES_ANSWERS, true)
                         .run(() -> bank.saveBranchInTransaction(id, 2, NOTHING)))
                 .isInstanceOf(TransactionException.class);
-        grid.awaitNoIntents();
         assertThat(cached(Bank.BRANCHES, id)).isNull();
     }
 
@@ -252,8 +251,7 @@ abstract class TwoApplicationsContract {
     }
 
     @Test
-    void a_method_whose_result_is_its_key_clears_the_cache_if_it_fails_and_its_change_is_committed()
-            throws SQLException {
+    void a_method_whose_result_is_its_key_clears_the_cache_if_it_fails_and_its_change_is_committed() {
         Runnable failure = () -> {
             throw new IllegalStateException();
         };
@@ -267,7 +265,6 @@ abstract class TwoApplicationsContract {
             bank.findBranch(id, NOTHING);
 
             change.run();
-            grid.awaitNoIntents();
 
             assertThat(cached(Bank.BRANCHES, id)).isNull();
         }

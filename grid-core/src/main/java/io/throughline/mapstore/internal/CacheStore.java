@@ -33,7 +33,7 @@ public interface CacheStore extends AutoCloseable {
         Intent intend(@Nullable Object key);
     }
 
-    /** An eviction that must take place even if this process dies. It ends with {@link #withdraw} or {@link #carryOut}. */
+    /** An eviction that must take place even if this process dies. It ends with {@link #withdraw} or is carried out. */
     interface Intent {
 
         /**
@@ -48,6 +48,9 @@ public interface CacheStore extends AutoCloseable {
 
         /** Evicts in the background, until that succeeds. */
         void carryOut();
+
+        /** As {@link #carryOut}, but returns only after the first try. It throws nothing. */
+        void carryOutNow();
     }
 
     Rows open(String map);

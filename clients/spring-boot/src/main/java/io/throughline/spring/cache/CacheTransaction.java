@@ -114,7 +114,7 @@ final class CacheTransaction implements Transaction.Participant {
         }
         // Nothing is added to these any more.
         Changes.evict(changes.values(), 0);
-        ofUnknownKeys.forEach(hasCommitted ? Intent::carryOut : Intent::withdraw);
+        ofUnknownKeys.forEach(hasCommitted ? Intent::carryOutNow : Intent::withdraw);
         store(read);
     }
 

@@ -81,7 +81,7 @@ final class MethodChanges implements MethodRun.Participant {
         Changes.evict(due, due.size() == done.size() ? 1 : 0);
         for (Intent intent : unknown) {
             if (ending == Ending.FAILED_AFTER_COMMIT) {
-                intent.carryOut();
+                intent.carryOutNow();
             } else if (transaction == null || !transaction.noteUnknownKey(intent)) {
                 intent.withdraw();
             }
