@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a Spring cache asks of the shards beside its writes of rows. All calls block. Thread-safe. */
-public final class CacheShards {
+final class CacheShards {
 
     private static final int KEYS_A_PAGE = 500;
 
@@ -38,17 +38,17 @@ public final class CacheShards {
         this.timeout = timeout;
     }
 
-    public List<String> names() {
+    List<String> names() {
         return shards.all().stream().map(DirectShard::name).toList();
     }
 
     /** Writes some intents and deletes others, in one durable commit. */
-    public void writeIntents(String shard, List<Row> written, List<UUID> deleted) throws SQLException {
+    void writeIntents(String shard, List<Row> written, List<UUID> deleted) throws SQLException {
         named(shard).writeDurably(IntentRows.TABLE, IntentRows.delete(deleted).then(IntentRows.write(written)));
     }
 
     /** @param caches returns null for a map that is no cache of this application */
-    public List<Row> claimOverdue(String shard, Function<String, @Nullable DirectMap> caches) throws SQLException {
+    List<Row> claimOverdue(String shard, Function<String, @Nullable DirectMap> caches) throws SQLException {
         DirectShard asked = named(shard);
         asked.readClock();
         List<Row> claimed = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class CacheShards {
     }
 
     /** Returns false if the shard fails. */
-    public boolean isUnchanged(DirectMap map, Object key, long readNanos) {
+    boolean isUnchanged(DirectMap map, Object key, long readNanos) {
         RowAddress row = map.address(Verb.LOAD, key);
         DirectShard shard = shards.of(map.table().map(), row.partition());
         try {
@@ -81,7 +81,7 @@ public final class CacheShards {
     }
 
     /** @throws RefusedException if a shard cannot store the mark */
-    public void markCleared(DirectMap map) {
+    void markCleared(DirectMap map) {
         onAll(map, shard -> {
             shard.writeDurably(ClearMarks.TABLE, ClearMarks.set(map.table()));
             // What this process reads from now on must count as later than the mark.
@@ -90,7 +90,7 @@ public final class CacheShards {
     }
 
     /** Passes on the keys of all entries, page by page. A key may come twice. */
-    public void forAllKeys(DirectMap map, Consumer<List<Key>> receiver) {
+    void forAllKeys(DirectMap map, Consumer<List<Key>> receiver) {
         EntriesTable table = (EntriesTable) map.table();
         onAll(map, shard -> {
             List<Key> page = List.of();

@@ -82,7 +82,7 @@ public final class DirectGrid implements AutoCloseable {
         return rights != null;
     }
 
-    public CacheShards cacheShards() {
+    CacheShards cacheShards() {
         return new CacheShards(shards, config.fallback().directTimeout());
     }
 

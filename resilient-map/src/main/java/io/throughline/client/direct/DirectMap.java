@@ -32,7 +32,7 @@ public final class DirectMap {
         this.grid = grid;
     }
 
-    public Table table() {
+    Table table() {
         return table;
     }
 

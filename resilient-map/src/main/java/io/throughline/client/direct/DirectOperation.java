@@ -47,7 +47,7 @@ public final class DirectOperation {
         return Serialization.forHazelcast(write.address().key().toObject());
     }
 
-    public String printedKey() {
+    String printedKey() {
         return write.address().key().text();
     }
 

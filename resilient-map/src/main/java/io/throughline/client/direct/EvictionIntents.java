@@ -1,7 +1,5 @@
-package io.throughline.client;
+package io.throughline.client.direct;
 
-import io.throughline.client.direct.CacheShards;
-import io.throughline.client.direct.DirectMap;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.common.Daemons;
