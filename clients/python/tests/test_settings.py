@@ -55,6 +55,7 @@ def test_what_is_not_there_has_the_defaults_of_the_members(tmp_path: Path):
 
 def test_a_retired_key_is_ignored(tmp_path: Path):
     assert read(tmp_path, GOOD + "strict-lease: true\n") == read(tmp_path, GOOD)
+    assert read(tmp_path, GOOD + "speed-ups: {stacked-stores: false, shared-commits: false}\n") == read(tmp_path, GOOD)
 
 
 def test_who_reads_the_rows_is_said_for_all_maps_or_for_one(tmp_path: Path):

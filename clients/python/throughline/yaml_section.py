@@ -14,7 +14,7 @@ import yaml
 from throughline.declared_keys import KEYS
 
 # Earlier releases had these keys. They are accepted and ignored, as by the members.
-_RETIRED = {"strict-lease"}
+_RETIRED = {"strict-lease", "speed-ups.stacked-stores", "speed-ups.stacked-put-all", "speed-ups.shared-commits"}
 
 _DURATION = re.compile(r"([0-9]{1,9})(ms|s|m|h|d)")
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}

@@ -139,7 +139,7 @@ class StalledOwnerTest {
     private PutMillis putPastAStalledOwner(int count) {
         MemberProcess owner = grid.member(2);
         List<String> keys = keysOf(owner, count);
-        // A breaker that has seen few successes opens after fewer failures.
+        // An earlier test may have left a breaker open.
         await().until(() -> keysOf(owner, 60).stream().allMatch(key -> kv.put(key, "warm") == ServedBy.CACHE));
         owner.pause();
         List<Long> sent = new ArrayList<>();

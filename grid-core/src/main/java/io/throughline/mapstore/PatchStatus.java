@@ -3,7 +3,7 @@ package io.throughline.mapstore;
 /**
  * Whether a member has one of the changes that Throughline makes to Hazelcast. docs/reference/patches.md lists them all.
  *
- * @param name such as {@code stacked-stores}
+ * @param name such as {@code early-loads}
  * @param reason why the patch is not active; empty if it is
  * @param withoutIt what happens on a member that lacks the patch, and what helps there
  */

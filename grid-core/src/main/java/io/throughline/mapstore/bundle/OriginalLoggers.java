@@ -13,8 +13,7 @@ public final class OriginalLoggers {
 
     private static final Map<String, String> ORIGINAL_PACKAGES = Map.of(
             "io.throughline.shaded.hikari", "com.zaxxer.hikari",
-            "io.throughline.shaded.flywaydb", "org.flywaydb",
-            "io.throughline.shaded.resilience4j", "io.github.resilience4j");
+            "io.throughline.shaded.flywaydb", "org.flywaydb");
 
     private OriginalLoggers() {}
 

@@ -91,14 +91,13 @@ class ManyTest {
 
     /**
      * Commits take longer than all else, as on a disk, so that it doesn't matter how fast the machine and its neighbours are. A set is
-     * gathered, and needs no thread. A set with a max-idle time takes Hazelcast's steps.
+     * gathered. A set with a max-idle time takes Hazelcast's steps.
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void sixty_four_callers_share_commits_with_a_mean_batch_above_four_and_threads(boolean inSteps) {
+    void sixty_four_callers_share_commits_with_a_mean_batch_above_four(boolean inSteps) {
         Consumer<String> set =
                 inSteps ? fresh -> kv.set(fresh, "v", 0, SECONDS, 0, SECONDS) : fresh -> kv.set(fresh, "v");
-        double stackedBefore = grid.everywhere("throughline_stores_stacked_sum");
         double rowsBefore = grid.everywhere("throughline_batch_rows_sum");
         double batchesBefore = grid.everywhere("throughline_batch_rows_count");
 
@@ -120,9 +119,6 @@ class ManyTest {
         assertThat(stored / (grid.everywhere("throughline_batch_rows_count") - batchesBefore))
                 .as("rows in a batch")
                 .isGreaterThan(4);
-        assertThat(grid.everywhere("throughline_stores_stacked_sum") - stackedBefore > stored / 2)
-                .as("most stores waited on a thread with others")
-                .isEqualTo(inSteps);
     }
 
     private void configureFirstShard(String... changes) {

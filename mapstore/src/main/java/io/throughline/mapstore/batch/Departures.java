@@ -15,7 +15,7 @@ record Departures<T extends Pending>(ShardRoutes routes, MapLanes lanes, BiPredi
         return routes.version() > 0;
     }
 
-    boolean hasLeft(T operation) {
+    private boolean hasLeft(T operation) {
         return !operation.mayBeStored() && routes.hasLeft(operation.map(), operation.partition());
     }
 

@@ -143,7 +143,7 @@ class LockedRowTest {
         assertThat(Collections.max(latencies)).isLessThan(Duration.ofSeconds(seconds));
     }
 
-    /** Its partitions' stores begin on the lane's own thread, which must not wait for one of them. */
+    /** The lane must not wait for the store of one of its partitions. */
     @Test
     void of_a_putAll_the_others_are_written_meanwhile() throws Exception {
         String held = grid.keyOn(grid.member(0), SHARD);

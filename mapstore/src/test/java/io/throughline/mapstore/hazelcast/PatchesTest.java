@@ -78,7 +78,7 @@ class PatchesTest {
                     .containsExactly("coalesced-writes", "gathered-writes", "inline-backup-acks");
         }
         assertThat(logged(Level.INFO))
-                .contains("Corrections: join-check, ", "Speed-ups: stacked-stores, ", "Features: heap-limits, ")
+                .contains("Corrections: join-check, ", "Speed-ups: early-stores, ", "Features: heap-limits, ")
                 .contains("switched off: gathered-writes, coalesced-writes, inline-backup-acks.");
         assertThat(logged(Level.WARN) + logged(Level.ERROR)).isEmpty();
     }

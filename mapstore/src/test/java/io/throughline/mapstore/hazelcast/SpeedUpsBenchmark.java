@@ -109,9 +109,10 @@ class SpeedUpsBenchmark {
 
     private static List<Row> rowsOf(String speedUp) {
         return switch (speedUp) {
-            case CONTROL, "gathered-writes", "coalesced-writes" -> List.of(SETS);
+            case CONTROL, "coalesced-writes" -> List.of(SETS);
+            case "gathered-writes" -> List.of(SETS, Row.ofPutAll(2, 1_000));
             // A write with a max-idle time is not gathered.
-            case "stacked-stores", "inline-backup-acks" ->
+            case "early-stores", "inline-backup-acks" ->
                 List.of(Row.of("idle-sets", IN_FLIGHT, map -> map.setAsync(key(KEYS), VALUE, 0, SECONDS, 0, SECONDS)));
             case "early-loads" ->
                 List.of(Row.of("idle-puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE, 0, SECONDS, 0, SECONDS)));
@@ -121,7 +122,6 @@ class SpeedUpsBenchmark {
                         "mixed",
                         IN_FLIGHT,
                         map -> random(20) == 0 ? map.setAsync(key(HOT_KEYS), VALUE) : map.getAsync(key(HOT_KEYS))));
-            case "shared-commits" -> List.of(Row.ofPutAll(1, 2_000));
             case "store-pool" -> List.of(Row.of("removes", IN_FLIGHT, map -> map.removeAsync(key(KEYS))));
             case "prompt-migrations" ->
                 List.of(Row.of("few-sets", 16, SETS.workload().call()));
@@ -135,7 +135,6 @@ class SpeedUpsBenchmark {
                         Row.of("lone-set", 1, SETS.workload().call()));
             case "combined-processors" ->
                 List.of(Row.of("counter", IN_FLIGHT, map -> map.submitToKey("counter", new AddOne())));
-            case "stacked-put-all" -> List.of(Row.ofPutAll(2, 1_000));
             case "gathered-hits" ->
                 List.of(
                         new Row("get-all", new Workload(2, 100, map -> getAll(map, 100)), HOT_KEYS),

@@ -38,7 +38,7 @@ class ForeignValueTest {
         }
     }
 
-    /** Begun on the lane's own thread it would keep all of the shard's puts, for as long as it takes to be read. */
+    /** Read on a partition thread, it would hold up the puts of many other keys. */
     @Test
     void a_value_whose_reading_takes_its_time_keeps_no_put_waiting(GridDatabase database) throws Exception {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {

@@ -11,7 +11,6 @@ import io.throughline.mapstore.table.open.Tables;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -54,8 +53,7 @@ public class LaneBenchmark {
     private final String[] keys = new String[STORES];
     private final AtomicInteger next = new AtomicInteger();
     private final ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-    private final Lane<PendingWrite> lane =
-            new Lane<>("lane", new LaneLimits(4_096, 256, 0, TIMEOUT), this::commit, threads, height -> {});
+    private final Lane<PendingWrite> lane = new Lane<>("lane", new LaneLimits(4_096, 256, 0, TIMEOUT), this::commit);
 
     public LaneBenchmark() {
         for (int key = 0; key < STORES; key++) {
@@ -80,7 +78,7 @@ public class LaneBenchmark {
         RowAddress row = RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
         PendingWrite write = new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), TIMEOUT);
         lane.offer(write);
-        lane.await(write);
+        write.await();
     }
 
     /** A lone store, which wakes the lane and is woken. */
@@ -93,30 +91,13 @@ public class LaneBenchmark {
     @Benchmark
     @OperationsPerInvocation(STORES)
     public void onThreadsOfTheirOwn() throws InterruptedException {
-        new Callers(threads).run();
-    }
-
-    /** The same; the lane's own thread begins the stores. */
-    @Benchmark
-    @OperationsPerInvocation(STORES)
-    public void stacked() throws InterruptedException {
-        new Callers(store -> {
-                    if (!lane.begin(store, false, () -> false)) {
-                        threads.execute(store);
-                    }
-                })
-                .run();
+        new Callers().run();
     }
 
     private final class Callers {
 
-        private final Executor beginning;
         private final AtomicInteger begun = new AtomicInteger();
         private final CountDownLatch ended = new CountDownLatch(STORES);
-
-        Callers(Executor beginning) {
-            this.beginning = beginning;
-        }
 
         void run() throws InterruptedException {
             for (int caller = 0; caller < CALLERS; caller++) {
@@ -127,7 +108,7 @@ public class LaneBenchmark {
 
         private void beginNext() {
             if (begun.incrementAndGet() <= STORES) {
-                beginning.execute(() -> {
+                threads.execute(() -> {
                     store();
                     ended.countDown();
                     beginNext();

@@ -27,9 +27,7 @@ public final class TextReport {
         DirectShare puts = report.load().puts().direct();
         DirectShare gets = report.load().gets().direct();
         if (puts != null && gets != null) {
-            lines.add(format(
-                    "Direct to the shards: %s of the puts and %s of the gets. A direct put publishes no event.",
-                    puts, gets));
+            lines.add(format("Direct to the shards: %s of the puts and %s of the gets.", puts, gets));
         }
         lines.add("Gets from memory: " + report.memory());
         if (report.displaced() > 0) {

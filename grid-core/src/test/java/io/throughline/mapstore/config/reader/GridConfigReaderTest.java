@@ -265,6 +265,9 @@ class GridConfigReaderTest {
     @Test
     void a_retired_key_is_ignored() {
         assertThat(settings.read(SHORTEST + "strict-lease: true\n")).isEqualTo(settings.read(SHORTEST));
+        assertThat(settings.read(SHORTEST
+                        + "speed-ups: {stacked-stores: false, stacked-put-all: false, shared-commits: false}\n"))
+                .isEqualTo(settings.read(SHORTEST));
     }
 
     @Test
@@ -279,8 +282,8 @@ class GridConfigReaderTest {
     @Test
     void an_unknown_speed_up_is_refused_and_the_nearest_is_suggested() {
         settings.refuses(
-                SHORTEST + "speed-ups: {stacked-store: false}\n",
-                "line 9, speed-ups.stacked-store: unknown key; did you mean stacked-stores? known here: "
+                SHORTEST + "speed-ups: {early-store: false}\n",
+                "line 9, speed-ups.early-store: unknown key; did you mean early-stores? known here: "
                         + Patch.of(Kind.SPEED_UP).stream().map(Patch::key).collect(Collectors.joining(", ")));
     }
 

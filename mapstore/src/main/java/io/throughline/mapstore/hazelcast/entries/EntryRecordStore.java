@@ -24,6 +24,7 @@ import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +107,14 @@ public final class EntryRecordStore extends GridRecordStore {
     @Override
     protected @Nullable Route route(@Nullable Route usual, State state) {
         return EntryRoute.around(rowsExpire ? LifetimeRoute.around(usual, state) : usual, state);
+    }
+
+    @Override
+    public void correctQueryCaches(State state) {
+        List<Data> doubted = EntryRoute.misleadsQueryCaches(state);
+        if (!doubted.isEmpty()) {
+            rowsChanged(doubted); // The repair waits behind this operation.
+        }
     }
 
     @Override

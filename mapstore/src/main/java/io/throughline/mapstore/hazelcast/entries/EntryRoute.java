@@ -26,6 +26,7 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
+import io.throughline.mapstore.hazelcast.correction.record.StoreStep;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
@@ -46,10 +47,7 @@ final class EntryRoute {
     private EntryRoute() {}
 
     static @Nullable Route around(@Nullable Route usual, State state) {
-        List<Data> doubted = misleadsQueryCaches(state);
-        if (!doubted.isEmpty()) {
-            records(state).rowsChanged(doubted); // The repair waits behind this operation.
-        }
+        records(state).correctQueryCaches(state);
         Route own = of(state);
         return own == null ? usual : step -> own.inPlaceOf(usual == null ? step : usual.inPlaceOf(step));
     }
@@ -58,7 +56,7 @@ final class EntryRoute {
      * A query cache with a predicate needs the old value to drop an entry, and the events of a delete and a setAll have none. The value of a
      * putTransient leaves memory without an event.
      */
-    private static List<Data> misleadsQueryCaches(State state) {
+    static List<Data> misleadsQueryCaches(State state) {
         MapOperation operation = state.getOperation();
         if (operation instanceof PlainOperations.Delete || operation instanceof PutTransientOperation) {
             return List.of(state.getKey());
@@ -96,7 +94,7 @@ final class EntryRoute {
             return withStoredValue(state);
         }
         if (operation instanceof PlainOperations.Delete) {
-            return step -> step == RemoveOpSteps.LOAD ? deleteAfterMiss(records(state)) : step;
+            return step -> step == RemoveOpSteps.LOAD ? deleteAfterMiss(state) : step;
         }
         if (operation instanceof GetEntryViewOperation && operation.getThreadId() != CopyEviction.THREAD_ID) {
             return step -> stepOfView(step, state);
@@ -127,11 +125,12 @@ final class EntryRoute {
      * A delete is stored even if it finds no row, so that no earlier write with an unknown outcome can appear after it. Interceptors need
      * the old value, and the batches of a user's table do not look for it.
      */
-    private static IMapOpStep deleteAfterMiss(EntryRecordStore records) {
+    private static IMapOpStep deleteAfterMiss(State state) {
+        EntryRecordStore records = records(state);
         return records.hasInterceptors()
                         || StoreArguments.of(records.getMapContainer()).store().readsBack()
                 ? new LoadForEvent(RemoveOpSteps.DELETE, DeleteOpSteps.DELETE)
-                : UncachedDelete.STEP;
+                : StoreStep.ofUncachedDelete(state);
     }
 
     /** A set does not load by itself, unless the map has interceptors. */
