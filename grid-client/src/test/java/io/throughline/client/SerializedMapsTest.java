@@ -316,6 +316,8 @@ class SerializedMapsTest {
         try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
             ResilientMap<Integer> routed = embedded.map("routed");
             for (int number = 0; number < 8; number++) {
+                routed.put("put-" + number + "@a", -2);
+                assertThat(routed.get("put-" + number + "@a").value()).isEqualTo(-2);
                 routed.putAll(Map.of("put-" + number + "@a", number));
                 assertThat(routed.get("put-" + number + "@a").value()).isEqualTo(number);
                 routed.putIfAbsent("direct-" + number + "@a", number);
@@ -323,6 +325,13 @@ class SerializedMapsTest {
                 assertThat(routed.putIfAbsent("put-" + number + "@a", -1).current())
                         .isEqualTo(number);
                 assertThat(member.getMap("routed").get("direct-" + number + "@a"))
+                        .isEqualTo(number);
+
+                member.getMap("routed")
+                        .setAsync("async-" + number + "@a", number)
+                        .toCompletableFuture()
+                        .join();
+                assertThat(member.getMap("routed").get("async-" + number + "@a"))
                         .isEqualTo(number);
             }
         }
