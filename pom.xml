@@ -128,7 +128,6 @@
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
-      <!-- Only the earlier releases that tests compile use this (EarlierRelease). -->
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><version>${resilience4j.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
@@ -187,6 +186,7 @@
               <relocation><pattern>com.fasterxml.jackson.</pattern><shadedPattern>io.throughline.shaded.jackson2.</shadedPattern></relocation>
               <relocation><pattern>tools.jackson.</pattern><shadedPattern>io.throughline.shaded.jackson3.</shadedPattern></relocation>
               <relocation><pattern>org.yaml.snakeyaml.</pattern><shadedPattern>io.throughline.shaded.snakeyaml.</shadedPattern></relocation>
+              <relocation><pattern>io.github.resilience4j.</pattern><shadedPattern>io.throughline.shaded.resilience4j.</shadedPattern></relocation>
               <relocation><pattern>java.sql.DriverManager</pattern><shadedPattern>io.throughline.mapstore.bundle.PrivateDriverManager</shadedPattern></relocation>
               <!-- Every HikariConfig would read the application's file, which this system property names. -->
               <relocation><pattern>hikaricp.configurationFile</pattern><shadedPattern>io.throughline.shaded.hikari.configurationFile</shadedPattern></relocation>

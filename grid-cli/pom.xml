@@ -22,7 +22,6 @@
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-admin</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- Annotations that the driver's classes carry; the compiler warns where it can't find them. -->

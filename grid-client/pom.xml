@@ -12,7 +12,7 @@
 
   <properties>
     <module.internal>false</module.internal>
-    <bundle.contents>io.throughline:resilient-map</bundle.contents>
+    <bundle.contents>io.throughline:resilient-map,io.github.resilience4j</bundle.contents>
     <bundle.documented>../resilient-map/target/resilient-map-${project.version}</bundle.documented>
   </properties>
 

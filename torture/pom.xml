@@ -18,7 +18,6 @@
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
-    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><scope>test</scope></dependency>
     <!-- For sabotage, in tests only. -->
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version><scope>test</scope></dependency>
   </dependencies>

@@ -3,7 +3,7 @@ package io.throughline.client;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.client.Breaker.Permit;
+import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
@@ -37,12 +37,33 @@ class MemberBreakersTest {
         MemberBreakers breakers = new MemberBreakers(grid.client(), nanos::get);
         String key = grid.freshKey();
         for (int call = 0; call < 3; call++) {
-            Permit permit = breakers.ask(key, "shard-1", Work.READ);
-            nanos.addAndGet(Duration.ofMillis(250).toNanos());
-            Permit.giveBack(permit, true);
+            Permit.giveBack(breakers.ask(key, "shard-1", Work.READ), true);
         }
         assertThat(breakers.open()).isOne();
         nanos.addAndGet(Duration.ofSeconds(61).toNanos());
+        assertThat(breakers.open()).isZero();
+    }
+
+    @Test
+    void what_was_asked_before_a_breaker_opened_is_not_taken_for_the_answer_to_its_probe(SharedGrid grid) {
+        MemberBreakers breakers = new MemberBreakers(grid.client());
+        String key = grid.freshKey();
+        Permit early = Objects.requireNonNull(breakers.ask(key, "shard-1", Work.READ));
+        for (int call = 0; call < 3; call++) {
+            Permit.giveBack(breakers.ask(key, "shard-1", Work.READ), true);
+        }
+        assertThat(breakers.ask(key, "shard-1", Work.READ)).isNull();
+        await().until(() -> {
+            Permit probe = breakers.ask(key, "shard-1", Work.READ);
+            if (probe == null) {
+                return false;
+            }
+            Permit.giveBack(early, false);
+            assertThat(breakers.ask(key, "shard-1", Work.READ)).as("one probe").isNull();
+            probe.answered();
+            return true;
+        });
+        assertThat(breakers.ask(key, "shard-1", Work.READ)).isNotNull();
         assertThat(breakers.open()).isZero();
     }
 }

@@ -139,7 +139,7 @@ class StalledOwnerTest {
     private PutMillis putPastAStalledOwner(int count) {
         MemberProcess owner = grid.member(2);
         List<String> keys = keysOf(owner, count);
-        // An earlier test may have left a breaker open.
+        // A breaker that has seen few successes opens after fewer failures.
         await().until(() -> keysOf(owner, 60).stream().allMatch(key -> kv.put(key, "warm") == ServedBy.CACHE));
         owner.pause();
         List<Long> sent = new ArrayList<>();

@@ -1,7 +1,7 @@
 package io.throughline.client;
 
-import io.throughline.client.Breaker.Permit;
 import io.throughline.client.ClientMeters.Operation;
+import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.mapstore.RefusedException;

@@ -1,6 +1,6 @@
 package io.throughline.client;
 
-import io.throughline.client.Breaker.Permit;
+import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.DirectOutcome;

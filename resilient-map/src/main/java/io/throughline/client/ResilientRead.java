@@ -1,6 +1,6 @@
 package io.throughline.client;
 
-import io.throughline.client.Breaker.Permit;
+import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.client.direct.Sending;
@@ -115,8 +115,6 @@ final class ResilientRead<V> {
         if (decided.compareAndSet(false, true)) {
             permit.answered();
             complete(value, ServedBy.CACHE);
-        } else {
-            permit.answeredLate();
         }
     }
 

@@ -1,8 +1,8 @@
 package io.throughline.client;
 
-import io.throughline.client.Breaker.Permit;
 import io.throughline.client.ClientMeters.Operation;
 import io.throughline.client.ManyReads.SingleGet;
+import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.mapstore.hazelcast.access.MemberReader;

@@ -13,7 +13,8 @@ public final class OriginalLoggers {
 
     private static final Map<String, String> ORIGINAL_PACKAGES = Map.of(
             "io.throughline.shaded.hikari", "com.zaxxer.hikari",
-            "io.throughline.shaded.flywaydb", "org.flywaydb");
+            "io.throughline.shaded.flywaydb", "org.flywaydb",
+            "io.throughline.shaded.resilience4j", "io.github.resilience4j");
 
     private OriginalLoggers() {}
 
