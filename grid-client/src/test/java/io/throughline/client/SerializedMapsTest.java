@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The resilient map with the formats any and columns, on one member over a database of its own. */
 @ExtendWith(SharedGrid.Once.class)
@@ -164,7 +166,7 @@ class SerializedMapsTest {
                         fallback: {cache-timeout: 10s, overlay: 15s, direct-timeout: 30s}
                         maps:
                           orders: {key-format: any, value-format: any}
-                          routed: {key-format: any, value-format: any}
+                          routed: {key-format: any, value-format: any, entry-ttl: row}
                           intercepted: {value-format: any}
                           destroyed: {value-format: text}
                           "*": {key-format: any, value-format: any, semantics: plain, schema: others}
@@ -209,9 +211,12 @@ class SerializedMapsTest {
                 .getEvictionConfig()
                 .setEvictionPolicy(EvictionPolicy.LRU)
                 .setSize(1_000);
-        config.getMapConfig("routed")
-                .setTimeToLiveSeconds(5)
-                .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
+        for (String name : List.of("routed", "routed_near")) {
+            config.getMapConfig(name)
+                    .setTimeToLiveSeconds(5)
+                    .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
+        }
+        config.getMapConfig("routed_near").setNearCacheConfig(new NearCacheConfig().setTimeToLiveSeconds(5));
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true);
         return config;
     }
@@ -326,14 +331,27 @@ class SerializedMapsTest {
                         .isEqualTo(number);
                 assertThat(member.getMap("routed").get("direct-" + number + "@a"))
                         .isEqualTo(number);
-
-                member.getMap("routed")
-                        .setAsync("async-" + number + "@a", number)
-                        .toCompletableFuture()
-                        .join();
-                assertThat(member.getMap("routed").get("async-" + number + "@a"))
-                        .isEqualTo(number);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"routed", "routed_near"})
+    void a_members_asynchronous_calls_and_setTtl_follow_the_strategy_of_its_map(String name) {
+        IMap<String, Integer> map = member.getMap(name);
+        for (int number = 0; number < 8; number++) {
+            String key = "async-" + number + "@a";
+            map.set(key, 0);
+            map.setAsync(key, 1).toCompletableFuture().join();
+            assertThat(map.get(key)).isOne();
+            assertThat(map.putAsync(key, 2).toCompletableFuture().join()).isOne();
+            map.set(key, 3);
+            assertThat(map.getAsync(key).toCompletableFuture().join()).isEqualTo(3);
+            assertThat(map.setTtl(key, 4, TimeUnit.SECONDS)).isTrue();
+            assertThat(map.getEntryView(key).getTtl()).isEqualTo(4_000);
+            map.set(key, 4);
+            assertThat(map.removeAsync(key).toCompletableFuture().join()).isEqualTo(4);
+            assertThat(map.get(key)).isNull();
         }
     }
 

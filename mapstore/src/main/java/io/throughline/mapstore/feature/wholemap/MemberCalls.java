@@ -11,6 +11,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.iterator.AbstractMapPartitionIterator;
 import com.hazelcast.map.impl.iterator.AbstractMapQueryPartitionIterator;
 import com.hazelcast.map.impl.iterator.MapEntriesWithCursor;
+import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.proxy.MapProxyImpl;
 import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.map.impl.query.QueryEngine;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +102,19 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
     protected InternalCompletableFuture<Data> getAsyncInternal(Object key) {
         beforeGet.run();
         return super.getAsyncInternal(key);
+    }
+
+    /** Hazelcast chooses the partition without the map's strategy, unless the key is serialized (5.7.0). */
+    @Override
+    protected InternalCompletableFuture<Data> invokeOperationAsync(
+            Object key, MapOperation operation, boolean deserializes) {
+        return super.invokeOperationAsync(toDataWithStrategy(key), operation, deserializes);
+    }
+
+    /** As in {@link #invokeOperationAsync}. */
+    @Override
+    protected boolean setTtlInternal(Object key, long ttl, TimeUnit unit) {
+        return super.setTtlInternal(toDataWithStrategy(key), ttl, unit);
     }
 
     @Override

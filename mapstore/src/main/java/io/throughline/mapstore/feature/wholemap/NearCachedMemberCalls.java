@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.projection.Projection;
@@ -13,9 +14,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A member's {@code IMap} with a Near Cache. It leaves each call on the whole map to a {@link MemberCalls}, which it cannot extend. */
+/** A member's {@code IMap} with a Near Cache. It leaves the calls that need our changes to a {@link MemberCalls}, which it cannot extend. */
 @SuppressWarnings("rawtypes") // Hazelcast's query classes use raw types.
 final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
 
@@ -40,6 +42,21 @@ final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
     protected InternalCompletableFuture<Data> getAsyncInternal(Object key) {
         wholeMap.beforeGet.run();
         return super.getAsyncInternal(key);
+    }
+
+    @Override
+    protected InternalCompletableFuture<Data> invokeOperationAsync(
+            Object key, MapOperation operation, boolean deserializes) {
+        return wholeMap.invokeOperationAsync(key, operation, deserializes);
+    }
+
+    @Override
+    protected boolean setTtlInternal(Object key, long ttl, TimeUnit unit) {
+        try {
+            return wholeMap.setTtlInternal(key, ttl, unit);
+        } finally {
+            invalidateNearCache(getNearCache().isSerializeKeys() ? toDataWithStrategy(key) : key);
+        }
     }
 
     @Override
