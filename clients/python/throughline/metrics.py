@@ -38,6 +38,11 @@ class ClientMetrics(Collector):
             "keys that are read from their shards",
             sum(overlay.keys_in_force for overlay in self._fallbacks.overlays),
         )
+        yield CounterMetricFamily(
+            "throughline_client_timeouts",
+            "calls that their member has not answered in time",
+            self._fallbacks.timeouts.passed,
+        )
         waiting = GaugeMetricFamily(
             "throughline_client_direct_waiting",
             "direct reads and writes that wait for the shard",

@@ -13,6 +13,7 @@ class Timeouts:
 
     def __init__(self, seconds: float):
         self.seconds = seconds
+        self.passed = 0
         self._due: OrderedDict[Callable[[], None], float] = OrderedDict()
         self._is_idle = False
         self._changed = threading.Condition()
@@ -58,5 +59,6 @@ class Timeouts:
                     self._changed.wait(left)
                     continue
                 del self._due[callback]
+                self.passed += 1
             with task:
                 callback()

@@ -108,6 +108,8 @@ class StalledOwnerTest {
 
         assertThat(puts).allSatisfy(put -> assertThat(put.join()).isEqualTo(ServedBy.SHARD));
         owner.resume();
+        assertThat(client.meters().get("throughline.client.timeouts").counter().count())
+                .isGreaterThanOrEqualTo(3);
         assertThat(directCommits() - before).isBetween(2L, keys.size() / 5L);
         assertThat(TestClient.rows(grid, keys).values()).hasSameSizeAs(keys).containsOnly("burst");
     }

@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -33,9 +34,17 @@ final class ClientMeters {
     private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
     private final Map<DirectLane, Gauge> laneGauges = new HashMap<>();
     private final LongAdder fallbacks = new LongAdder();
+    private final Counter timeouts;
 
     ClientMeters(MeterRegistry registry) {
         this.registry = registry;
+        this.timeouts = Counter.builder("throughline.client.timeouts")
+                .description("calls that their member has not answered in time")
+                .register(registry);
+    }
+
+    void timedOut() {
+        timeouts.increment();
     }
 
     /** Gives these lanes a gauge, and removes those of all others. */

@@ -95,6 +95,7 @@ final class ResilientDecision {
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> {
             turn.memberTimedOut();
             if (result.complete(outcome)) {
+                fallbacks.meters().timedOut();
                 Permit.giveBack(permit, shardWasQuick);
             }
         });

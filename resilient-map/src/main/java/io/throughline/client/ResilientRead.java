@@ -46,6 +46,7 @@ final class ResilientRead<V> {
         MemberBreakers breakers = fallbacks.breakers();
         Duration patience = fallbacks.config().cacheTimeout().minus(waited);
         if (patience.toNanos() <= 0) {
+            fallbacks.meters().timedOut();
             fromTheShard(breakers.askIfWell(breakers.ownerOf(read.key()), read.shard(), Work.READ), false);
             return result;
         }
@@ -134,6 +135,7 @@ final class ResilientRead<V> {
 
     private void timedOut(Permit permit) {
         if (decided.compareAndSet(false, true)) {
+            fallbacks.meters().timedOut();
             fromTheShard(permit, false);
         }
     }

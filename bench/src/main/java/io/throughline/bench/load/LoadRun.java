@@ -41,6 +41,7 @@ final class LoadRun {
     private final BooleanSupplier stopped;
     private final List<StepResult> steps = new ArrayList<>();
     private long putsBeforeMeasuring;
+    private long timeouts;
 
     /**
      * @param stopped asked again and again; once true, the load ends and the proof follows
@@ -73,11 +74,13 @@ final class LoadRun {
             partitions = connection.partitions(names, KeyForm.of(map.keyFormat()));
             StepRunner runner = new StepRunner(load, loaded, progress, stopped);
             warmUp(runner);
+            long timeoutsBefore = connection.timeouts();
             loaded.sample();
             steps.addAll(
                     plan.findMax()
                             ? new HighestRate(plan, runner, progress).search()
                             : List.of(runner.run(plan.shape(), freeze())));
+            timeouts = connection.timeouts() - timeoutsBefore;
             loaded.sample();
         }
         progress.say("The load is over; comparing what was acknowledged with the rows…");
@@ -140,6 +143,7 @@ final class LoadRun {
                 steps.get(last),
                 new MemoryShare(gets, directGets, loaded.sinceFirstLook(), loaded.complete()),
                 load.displaced(),
+                timeouts,
                 stopped.getAsBoolean(),
                 proof);
     }

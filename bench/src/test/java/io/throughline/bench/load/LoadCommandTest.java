@@ -122,7 +122,8 @@ final class LoadCommandTest {
     @Test
     void the_summary_of_the_resilient_map_names_the_share_that_went_direct() {
         assertThat(shortLoad(() -> {}, "--client", "resilient").out())
-                .containsPattern("Direct to the shards: [\\d.]+ % of the puts and [\\d.]+ % of the gets");
+                .containsPattern("Direct to the shards: [\\d.]+ % of the puts and [\\d.]+ % of the gets")
+                .containsPattern("Calls that timed out at a member: [\\d,]+\\.");
     }
 
     @Test

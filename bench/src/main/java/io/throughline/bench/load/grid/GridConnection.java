@@ -2,6 +2,8 @@ package io.throughline.bench.load.grid;
 
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.format.TextObject;
 import io.throughline.bench.load.format.ValueForm;
@@ -13,6 +15,7 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.row.KeyType;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of a grid under load. Thread-safe. */
@@ -21,11 +24,13 @@ public final class GridConnection implements AutoCloseable {
     private final HazelcastInstance writer;
     private final HazelcastInstance reader;
     private final @Nullable ResilientGrid resilient;
+    private final MeterRegistry meters = new SimpleMeterRegistry();
 
-    private GridConnection(HazelcastInstance writer, HazelcastInstance reader, @Nullable ResilientGrid resilient) {
+    /** @param settings those of a resilient client, or null for stock clients */
+    private GridConnection(HazelcastInstance writer, HazelcastInstance reader, @Nullable Path settings) {
         this.writer = writer;
         this.reader = reader;
-        this.resilient = resilient;
+        this.resilient = settings == null ? null : ResilientGrid.open(writer, settings, meters);
     }
 
     /**
@@ -51,8 +56,7 @@ public final class GridConnection implements AutoCloseable {
 
     private static GridConnection resilient(GridUnderLoad grid, HazelcastInstance writer) {
         try {
-            return new GridConnection(
-                    writer, writer, ResilientGrid.open(writer, grid.config().file()));
+            return new GridConnection(writer, writer, grid.config().file());
         } catch (RuntimeException failed) {
             writer.shutdown();
             throw failed;
@@ -91,6 +95,11 @@ public final class GridConnection implements AutoCloseable {
         return format == KeyFormat.ANY
                 ? Object.class
                 : (Class<Object>) KeyType.of(format).javaType();
+    }
+
+    /** Returns how many calls of a resilient client have waited for their member in vain so far. */
+    public long timeouts() {
+        return (long) meters.counter("throughline.client.timeouts").count();
     }
 
     /** Of each key. */

@@ -24,6 +24,9 @@ public final class JsonReport {
                 .put("seed", report.dataset().seed())
                 .put("stoppedEarly", report.stoppedEarly())
                 .put("hotPutsDisplaced", report.displaced());
+        if (report.load().puts().direct() != null) {
+            root.put("memberTimeouts", report.timeouts());
+        }
         root.set("load", step(report.load()));
         report.search().forEach(step -> root.withArray("search").add(step(step)));
         report.memory().share().ifPresent(share -> root.put("getsFromMemory", share));

@@ -13,6 +13,7 @@ import java.util.List;
  * @param search the steps of a search for the highest rate; empty where there was none
  * @param load the load that was asked for; with a search, at the highest rate held
  * @param displaced puts that were meant for a hot key while all of them were busy
+ * @param timeouts the calls of a resilient client that their member has not answered in time, in all measured steps
  * @param stoppedEarly whether someone asked it to
  */
 public record LoadReport(
@@ -25,6 +26,7 @@ public record LoadReport(
         StepResult load,
         MemoryShare memory,
         long displaced,
+        long timeouts,
         boolean stoppedEarly,
         ProofResult proof) {
 

@@ -28,6 +28,7 @@ public final class TextReport {
         DirectShare gets = report.load().gets().direct();
         if (puts != null && gets != null) {
             lines.add(format("Direct to the shards: %s of the puts and %s of the gets.", puts, gets));
+            lines.add(format("Calls that timed out at a member: %,d.", report.timeouts()));
         }
         lines.add("Gets from memory: " + report.memory());
         if (report.displaced() > 0) {
