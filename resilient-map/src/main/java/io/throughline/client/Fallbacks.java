@@ -43,7 +43,8 @@ final class Fallbacks implements AutoCloseable {
     private final FallbackReports reports;
     private final ScheduledThreadPoolExecutor timer = newTimer();
     private final Timeouts timeouts = new Timeouts();
-    private final ExecutorService completions = newPool("throughline-client", CORES);
+    private final ExecutorService stages = newPool("throughline-client", CORES);
+    private final Completions completions = new Completions(stages, CORES);
     private final ExecutorService deserializers = newPool("throughline-client-deserializer", CORES);
     private final ExecutorService blockingCalls = newPool("throughline-client-call", BLOCKING_CALLS);
     private final ExecutorService turns = newPoolOfTurns();
@@ -176,8 +177,7 @@ final class Fallbacks implements AutoCloseable {
         }
     }
 
-    /** Where the stages that an application chains to an operation run, so that they hold up neither Hazelcast nor a lane. */
-    Executor completions() {
+    Completions completions() {
         return completions;
     }
 
@@ -216,6 +216,6 @@ final class Fallbacks implements AutoCloseable {
         reports.cancel();
         blockingCalls.shutdown();
         deserializers.shutdown();
-        completions.shutdown();
+        stages.shutdown();
     }
 }

@@ -10,6 +10,7 @@ import io.throughline.mapstore.hazelcast.access.MemberReader.Found;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,7 +20,7 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the concurrent gets of one map share read messages. The first few gets for a member and shard are sent by themselves. Further ones
+ * Lets the concurrent gets of one map share read messages. The first few gets for a member are sent by themselves. Further ones
  * go into a message, and those that arrive while it is under way share the next. No get waits for a timer or for a single get.
  *
  * <p><b>Invariants.</b> (1) A message reads only the member's memory, so no key waits for another's load, write or lock. (2) As in {@link
@@ -39,8 +40,6 @@ final class SharedGets<V> {
     /** For this long no get shares a message after one that has not paid. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private record Place(UUID member, String shard) {}
-
     private record Get<V>(DirectRead read, long callerId, long begunNanos, CompletableFuture<Reading<V>> result) {}
 
     private final String map;
@@ -48,7 +47,7 @@ final class SharedGets<V> {
     private final RowObjects objects;
     private final Fallbacks fallbacks;
     private final SingleGet<V> singleGet;
-    private final Map<Place, Line> lines = new ConcurrentHashMap<>();
+    private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
 
     SharedGets(
             String map,
@@ -73,28 +72,27 @@ final class SharedGets<V> {
         if (owner == null) {
             return null;
         }
-        Place place = new Place(owner, read.shard());
-        Line line = lines.get(place);
+        Line line = lines.get(owner);
         if (line != null || !messages.canAsk(owner)) {
             return line;
         }
-        lines.keySet().removeIf(known -> !messages.canAsk(known.member())); // A restarted member has a new id.
-        return lines.computeIfAbsent(place, first -> new Line(messages, place));
+        lines.keySet().removeIf(known -> !messages.canAsk(known)); // A restarted member has a new id.
+        return lines.computeIfAbsent(owner, first -> new Line(messages, owner));
     }
 
-    /** The gets for one member and shard. */
+    /** The gets for one member. Its memory answers them, so their shards make no difference. */
     private final class Line {
 
         private final MemberReader messages;
-        private final Place place;
+        private final UUID member;
         private List<Get<V>> waiting = new ArrayList<>();
         private int getsAlone;
         private int messagesUnderWay;
         private volatile long pausedUntilNanos = System.nanoTime();
 
-        Line(MemberReader messages, Place place) {
+        Line(MemberReader messages, UUID member) {
             this.messages = messages;
-            this.place = place;
+            this.member = member;
         }
 
         CompletableFuture<Reading<V>> start(DirectRead read) {
@@ -158,15 +156,17 @@ final class SharedGets<V> {
             }
             long now = System.nanoTime();
             List<@Nullable Found> nothing = Collections.nCopies(gets.size(), null);
-            Permit permit = now - pausedUntilNanos < 0 || fallbacks.isClosed()
-                    ? null
-                    : fallbacks.breakers().askIfWell(place.member(), place.shard(), Work.READ);
-            if (permit == null) {
+            Map<String, Permit> permits =
+                    now - pausedUntilNanos < 0 || fallbacks.isClosed() ? Map.of() : permitsFor(gets);
+            if (permits.isEmpty()) {
                 take(gets, nothing, now);
                 return;
             }
             CompletableFuture<List<@Nullable Found>> answer = new CompletableFuture<>();
-            Stages.whenDone(answer, (values, never) -> permit.answered(take(gets, values, now)));
+            Stages.whenDone(answer, (values, never) -> {
+                take(gets, values, now);
+                permits.forEach((shard, permit) -> permit.answered(answeredOf(shard, gets, values)));
+            });
             Duration timeLeft = fallbacks
                     .config()
                     .cacheTimeout()
@@ -174,14 +174,28 @@ final class SharedGets<V> {
             Future<?> timer = fallbacks.after(timeLeft, () -> answer.complete(nothing));
             List<Object> keys = new ArrayList<>(gets.size());
             gets.forEach(get -> keys.add(get.read().key()));
-            Stages.whenDone(messages.readMemory(place.member(), keys, MEMBER_PATIENCE), (values, failure) -> {
+            Stages.whenDone(messages.readMemory(member, keys, MEMBER_PATIENCE), (values, failure) -> {
                 answer.complete(failure == null ? values : nothing);
                 timer.cancel(false); // Only now, because a client that is closing waits for its timers.
             });
         }
 
-        /** Ends a message, sends the next, and returns how many keys were answered. */
-        private int take(List<Get<V>> gets, List<@Nullable Found> values, long sentNanos) {
+        /** Returns a permit for each shard of the gets, or none if a breaker is open. */
+        private Map<String, Permit> permitsFor(List<Get<V>> gets) {
+            Map<String, Permit> permits = new HashMap<>();
+            for (Get<V> get : gets) {
+                if (permits.computeIfAbsent(
+                                get.read().shard(),
+                                shard -> fallbacks.breakers().askIfWell(member, shard, Work.READ))
+                        == null) {
+                    return Map.of();
+                }
+            }
+            return permits;
+        }
+
+        /** Ends a message, and sends the next. */
+        private void take(List<Get<V>> gets, List<@Nullable Found> values, long sentNanos) {
             long now = System.nanoTime();
             int unanswered = 0;
             for (int index = 0; index < gets.size(); index++) {
@@ -198,10 +212,20 @@ final class SharedGets<V> {
             }
             send(messageEnded());
             if (unanswered < gets.size()) {
-                objects.whereValuesMayBeRead().execute(() -> complete(gets, values));
+                objects.whereValuesMayBeRead()
+                        .execute(() -> fallbacks.completions().together(() -> complete(gets, values)));
             }
-            return gets.size() - unanswered;
         }
+    }
+
+    private int answeredOf(String shard, List<Get<V>> gets, List<@Nullable Found> values) {
+        int answered = 0;
+        for (int index = 0; index < gets.size(); index++) {
+            if (values.get(index) != null && gets.get(index).read().shard().equals(shard)) {
+                answered++;
+            }
+        }
+        return answered;
     }
 
     private void getSingly(Get<V> get, Duration waited) {
