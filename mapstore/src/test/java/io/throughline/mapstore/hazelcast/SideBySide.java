@@ -86,6 +86,22 @@ public final class SideBySide {
         report(name, "p99, ms", with, without, Turn::p99Millis);
     }
 
+    /** Returns the turn of one call that reads or writes so many entries. */
+    public static Turn ofOneCall(int entries, Runnable call) {
+        Map<Long, Long> allocatedBefore = allocatedByThread();
+        long cpuBefore = Clocks.now().cpuNanos();
+        long began = System.nanoTime();
+        call.run();
+        double millis = (System.nanoTime() - began) / 1e6;
+        double cpuMicros = (Clocks.now().cpuNanos() - cpuBefore) / 1e3;
+        return new Turn(
+                entries * 1e3 / millis,
+                cpuMicros / entries,
+                (double) allocatedSince(allocatedBefore) / entries,
+                millis,
+                millis);
+    }
+
     private static void warmUp(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
         long began = System.nanoTime();
         double compiling;

@@ -2,7 +2,6 @@ package io.throughline.mapstore.table.entries;
 
 import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
 
-import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
@@ -132,15 +131,16 @@ final class EntriesEnds implements Table.Ends {
 
     @Override
     public Map<RowAddress, Object> readExpired(ResultSet result, List<RowWrite> rows) throws SQLException {
+        Map<List<Object>, RowAddress> addresses = new HashMap<>();
+        rows.forEach(
+                row -> addresses.put(List.of(row.table().map(), row.address().key()), row.address()));
         Map<RowAddress, Object> columns = new HashMap<>();
         while (result.next()) {
-            String map = mapOf(result);
-            Key key = layout.keyType().read(result, 1);
-            Object column = layout.value().read(result, 2);
-            rows.stream()
-                    .map(RowWrite::address)
-                    .filter(row -> row.key().equals(key) && row.table().map().equals(map))
-                    .forEach(row -> columns.put(row, column));
+            RowAddress row =
+                    addresses.get(List.of(mapOf(result), layout.keyType().read(result, 1)));
+            if (row != null) {
+                columns.put(row, layout.value().read(result, 2));
+            }
         }
         return columns;
     }

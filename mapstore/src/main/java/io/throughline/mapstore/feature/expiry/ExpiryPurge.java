@@ -50,7 +50,7 @@ final class ExpiryPurge implements MemberShard.Task {
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
     /** One step's rows share the write lane with the application's puts, and their values pass through the heap. */
-    private static final int ROWS_EACH_STEP = 250;
+    private static final int ROWS_EACH_STEP = 1_000;
 
     private static final long BYTES_EACH_STEP = 4 << 20;
 

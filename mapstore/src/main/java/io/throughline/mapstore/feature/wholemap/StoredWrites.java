@@ -52,8 +52,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("rawtypes") // Hazelcast's query classes use raw types.
 final class StoredWrites {
 
-    /** With 271 partitions on two shards, an operation then has about 30 keys, which share a commit. */
-    private static final int KEYS_PER_PAGE = 4_000;
+    /**
+     * With 271 partitions on two shards, an operation then has about 60 keys. Its steps and backups cost as much as those do, and its
+     * partition's other calls wait for it.
+     */
+    private static final int KEYS_PER_PAGE = 8_000;
 
     private final StoredRows rows;
     private final AnswerBudget budget;

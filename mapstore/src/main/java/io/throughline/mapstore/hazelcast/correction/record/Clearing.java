@@ -9,8 +9,13 @@ import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The route of an {@code executeOnKeys} with {@link ClearKeys}. As Hazelcast's {@code clear} does, it loads nothing, leaves locked keys
@@ -20,9 +25,10 @@ final class Clearing {
 
     private Clearing() {}
 
-    static IMapOpStep inPlaceOf(IMapOpStep step) {
+    static IMapOpStep inPlaceOf(IMapOpStep step, State state) {
         if (step == MultipleEntryOpSteps.FIND_KEYS_TO_LOAD) {
-            return RoutedStep.step(Clearing::leaveOutLocked, ClearOpSteps.CLEAR_MAP_STORE);
+            return RoutedStep.step(
+                    Clearing::leaveOutLocked, new StoreStep(() -> rowsOf(state), () -> ClearOpSteps.ON_CLEAR));
         }
         return step == ClearOpSteps.ON_CLEAR ? RoutedStep.step(Clearing::forget, UtilSteps.FINAL_STEP) : step;
     }
@@ -37,6 +43,13 @@ final class Clearing {
             keys.removeIf(GridRecordStore.of(state)::isLocked);
         }
         state.setKeys(keys);
+    }
+
+    private static StoreStep.Rows rowsOf(State state) {
+        StoreArguments arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
+        Map<Object, @Nullable Object> removals = new LinkedHashMap<>();
+        state.getKeys().forEach(key -> removals.put(arguments.key(key), null));
+        return new StoreStep.Rows(removals, Conditions.NONE, _ -> {});
     }
 
     private static void forget(State state) {

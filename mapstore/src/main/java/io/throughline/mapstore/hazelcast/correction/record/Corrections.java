@@ -104,7 +104,7 @@ final class Corrections {
             return copying(state, Corrections::keyIfChanged, AtMostOnce.of(state));
         }
         if (state.getEntryProcessor() instanceof ClearKeys) {
-            return copying(state, Clearing::keys, AtMostOnce.around(Clearing::inPlaceOf, state));
+            return copying(state, Clearing::keys, AtMostOnce.around(step -> Clearing.inPlaceOf(step, state), state));
         }
         if (operation instanceof MultipleEntryOperation || operation instanceof PartitionWideEntryOperation) {
             return copying(state, Corrections::changedKeys, AtMostOnce.around(new HeldValues(), state));
