@@ -222,10 +222,11 @@ public @Command(
     @Option(
             names = "--in-flight",
             paramLabel = "N",
-            defaultValue = "256",
             description = "The maximum number of concurrent writes. The import uses fewer if the entries are"
-                    + " large or the grid is overloaded. Default: ${DEFAULT-VALUE}")
-    private int inFlight;
+                    + " large or the grid is overloaded. Default: " + ImportJob.SHARED_WRITES
+                    + " from a file into a cache map with Throughline's own table, and otherwise "
+                    + ImportJob.SINGLE_WRITES)
+    private @Nullable Integer inFlight;
 
     @Option(
             names = "--skip-bad",
@@ -252,12 +253,12 @@ public @Command(
 
     @Override
     public Integer call() {
-        if (inFlight < 1) {
+        if (inFlight != null && inFlight < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--in-flight must be 1 or more.");
         }
         if (cluster != null) {
-            return cluster.run(
-                            spec.commandLine(), grid, json, cluster.with(ignoreExpiry, inFlight, retryFor.duration()))
+            int writes = Objects.requireNonNullElse(inFlight, ImportJob.SINGLE_WRITES);
+            return cluster.run(spec.commandLine(), grid, json, cluster.with(ignoreExpiry, writes, retryFor.duration()))
                     .status();
         }
         if (!spec.commandLine().getParseResult().hasMatchedPositional(1)) {
@@ -312,7 +313,11 @@ public @Command(
                     client,
                     target,
                     missingRows,
-                    new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
+                    new ImportJob.Options(
+                            Objects.requireNonNullElse(inFlight, ImportJob.usualInFlight(target)),
+                            skipBad,
+                            restart,
+                            retryFor.duration()),
                     screen::sayRaw,
                     ProgressLine.onStandardError());
             ImportJob.Report report = job.run();

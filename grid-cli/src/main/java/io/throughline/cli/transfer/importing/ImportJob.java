@@ -22,6 +22,11 @@ import java.util.function.Consumer;
 /** One run of {@code ./grid import}. */
 public final class ImportJob {
 
+    public static final int SINGLE_WRITES = 256;
+
+    /** Each partition's message then has several entries. */
+    public static final int SHARED_WRITES = 4096;
+
     private static final long CHECKPOINT_EVERY_NANOS = 1_000_000_000L;
 
     /** An attempt that began just in time may take this long: it is the default invocation timeout of Hazelcast's client. */
@@ -80,8 +85,13 @@ public final class ImportJob {
         this.progress = progress;
     }
 
+    /** Returns how many entries should be under way at once, unless the user says otherwise. */
+    public static int usualInFlight(GridMapConfig map) {
+        return MapSink.sharesMessages(map) ? SHARED_WRITES : SINGLE_WRITES;
+    }
+
     private static Sink members(HazelcastInstance client, GridMapConfig map) {
-        Sink sink = new MapSink(client, client.getMap(map.name()), map.isPlain());
+        Sink sink = MapSink.of(client, map);
         return map.name().equals(LocksMap.NAME) ? new LocksSink(client, sink) : sink;
     }
 

@@ -49,6 +49,8 @@ record ClientWrite(
         PUT,
         DELETE,
         REMOVE,
+        /** Several sets, which are gathered only where a setAll does the same. */
+        SETS,
         SET_ALL,
         PUT_ALL
     }
@@ -104,23 +106,13 @@ record ClientWrite(
         return new ClientWrite(request, kind, all.name, keys, values, Record.UNSET, 0);
     }
 
-    static ClientWrite partOf(
-            ClientMessage request,
-            String map,
-            int partition,
-            List<Data> keys,
-            List<Data> values,
-            Consumer<? super String> outcome) {
-        return new ClientWrite(request, Kind.SET_ALL, map, partition, keys, values, Record.UNSET, 0, outcome);
-    }
-
     boolean removes() {
         return kind == Kind.DELETE || kind == Kind.REMOVE;
     }
 
     /** Tells whether this is one partition's part of a larger call. */
     boolean isOneOfMany() {
-        return kind == Kind.SET_ALL || kind == Kind.PUT_ALL;
+        return kind == Kind.SETS || kind == Kind.SET_ALL || kind == Kind.PUT_ALL;
     }
 
     MapOperation newOperation(MapServiceContext maps) {
@@ -130,7 +122,7 @@ record ClientWrite(
             case PUT -> operations.createPutOperation(map, keys.get(0), values.get(0), ttl, Record.UNSET);
             case DELETE -> operations.createDeleteOperation(map, keys.get(0), false);
             case REMOVE -> operations.createRemoveOperation(map, keys.get(0));
-            case SET_ALL, PUT_ALL -> operations.createPutAllOperation(map, entries(), kind == Kind.PUT_ALL);
+            case SETS, SET_ALL, PUT_ALL -> operations.createPutAllOperation(map, entries(), kind == Kind.PUT_ALL);
         };
         if (!isOneOfMany()) {
             operation.setThreadId(thread);
@@ -150,7 +142,7 @@ record ClientWrite(
     void count(LocalMapStatsImpl statistics, long nanos) {
         switch (kind) {
             case SET -> statistics.incrementSetLatencyNanos(nanos);
-            case PUT, SET_ALL, PUT_ALL -> statistics.incrementPutLatencyNanos(keys.size(), nanos);
+            case PUT, SETS, SET_ALL, PUT_ALL -> statistics.incrementPutLatencyNanos(keys.size(), nanos);
             case DELETE, REMOVE -> statistics.incrementRemoveLatencyNanos(nanos);
         }
     }
@@ -167,7 +159,7 @@ record ClientWrite(
                     case PUT -> MapPutCodec.encodeResponse((Data) response);
                     case DELETE -> MapDeleteCodec.encodeResponse(Boolean.TRUE.equals(response));
                     case REMOVE -> MapRemoveCodec.encodeResponse((Data) response);
-                    case SET_ALL, PUT_ALL -> MapPutAllCodec.encodeResponse();
+                    case SETS, SET_ALL, PUT_ALL -> MapPutAllCodec.encodeResponse();
                 });
     }
 

@@ -2,9 +2,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.MessageTaskFactory;
-import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
-import com.hazelcast.client.impl.protocol.task.map.MapEvictMessageTask;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
@@ -72,10 +70,21 @@ public final class MemberEvictions implements ClientMessages.Link {
                 request.keys().size(),
                 byThread.size(),
                 MapListeners.hearWrites(engine, request.map()));
-        List<Task> tasks = new ArrayList<>();
-        byThread.forEach(keys -> tasks.add(new Task(message, connection, request.map(), keys, answer)));
-        tasks.subList(1, tasks.size()).forEach(engine.getOperationService()::execute);
-        return tasks.get(0);
+        return MessagePart.start(
+                engine,
+                message,
+                byThread,
+                new MessagePart.Service(
+                        request.map(),
+                        (keys, _) -> serve(request.map(), keys, answer),
+                        (_, error) -> answer.send(error)));
+    }
+
+    private void serve(String map, List<MessageKey> keys, EvictionAnswer answer) {
+        for (MessageKey key : keys) {
+            PartitionRunners.runNow(new PartitionTask(key.partition(), () -> evict(map, key, answer)));
+        }
+        answer.taskEnded();
     }
 
     private void evict(String map, MessageKey key, EvictionAnswer answer) {
@@ -93,48 +102,6 @@ public final class MemberEvictions implements ClientMessages.Link {
         Eviction earlier = notRunYet.get(entry);
         if (earlier == null || !earlier.join(waiter)) {
             new Eviction(entry, waiter).start(key.partition());
-        }
-    }
-
-    /** One partition thread's part of a message. Hazelcast checks its login as that of an evict. */
-    private final class Task extends MapEvictMessageTask {
-
-        private final String map;
-        private final List<MessageKey> keys;
-        private final EvictionAnswer answer;
-
-        Task(ClientMessage message, Connection connection, String map, List<MessageKey> keys, EvictionAnswer answer) {
-            super(message, engine.getNode(), connection);
-            this.map = map;
-            this.keys = keys;
-            this.answer = answer;
-        }
-
-        @Override
-        public int getPartitionId() {
-            return keys.get(0).partition();
-        }
-
-        @Override
-        protected MapEvictCodec.RequestParameters decodeClientMessage(ClientMessage message) {
-            MapEvictCodec.RequestParameters evict = new MapEvictCodec.RequestParameters();
-            evict.name = map;
-            evict.key = keys.get(0).key();
-            return evict;
-        }
-
-        /** Hazelcast sends only errors this way. */
-        @Override
-        protected void sendClientMessage(ClientMessage error) {
-            answer.send(error);
-        }
-
-        @Override
-        protected void processMessage() {
-            for (MessageKey key : keys) {
-                PartitionRunners.runNow(new PartitionTask(key.partition(), () -> evict(map, key, answer)));
-            }
-            answer.taskEnded();
         }
     }
 

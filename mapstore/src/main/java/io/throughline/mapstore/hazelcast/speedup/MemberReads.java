@@ -2,9 +2,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.MessageTaskFactory;
-import com.hazelcast.client.impl.protocol.codec.MapGetAllCodec;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
-import com.hazelcast.client.impl.protocol.task.map.MapGetAllMessageTask;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapEntries;
@@ -79,91 +77,55 @@ public final class MemberReads implements ClientMessages.Link {
         ReadMessage request = ReadMessage.decode(message);
         Collection<List<MessageKey>> byThread = MessageKey.byThread(engine, request.keys());
         ReadAnswers.Answer answer = answers.begin(request, message.getCorrelationId(), connection);
-        List<Task> tasks = new ArrayList<>();
-        byThread.forEach(keys -> tasks.add(new Task(message, connection, request, keys, answer)));
-        tasks.subList(1, tasks.size()).forEach(engine.getOperationService()::execute);
-        return tasks.get(0);
+        // The single gets of the unanswered keys will meet a part's error too.
+        return MessagePart.start(
+                engine,
+                message,
+                byThread,
+                new MessagePart.Service(
+                        request.map(),
+                        (keys, client) -> serve(request, keys, client, answer),
+                        (_, _) -> answer.send()));
     }
 
-    /** One partition thread's part of a message. Hazelcast checks its login as that of a getAll. */
-    private final class Task extends MapGetAllMessageTask {
-
-        private final ReadMessage request;
-        private final List<MessageKey> keys;
-        private final ReadAnswers.Answer answer;
-
-        Task(
-                ClientMessage message,
-                Connection connection,
-                ReadMessage request,
-                List<MessageKey> keys,
-                ReadAnswers.Answer answer) {
-            super(message, engine.getNode(), connection);
-            this.request = request;
-            this.keys = keys;
-            this.answer = answer;
+    private void serve(ReadMessage request, List<MessageKey> keys, UUID client, ReadAnswers.Answer answer) {
+        Map<Integer, List<MessageKey>> missed = readHits(request.map(), keys, answer);
+        if (request.memoryOnly()) {
+            missed.values().forEach(its -> its.forEach(wanted -> answer.settle(wanted.index(), null)));
+            return;
         }
-
-        @Override
-        public int getPartitionId() {
-            return keys.get(0).partition();
+        Map<ShardLanes, UnqueuedLoads> byShard = new HashMap<>();
+        missed.forEach((partition, its) -> byShard.computeIfAbsent(
+                        lanes.of(request.map(), partition), first -> new UnqueuedLoads(engine, memory, request.map()))
+                .add(new Misses(request, client, answer, its)));
+        byShard.forEach((shard, loads) -> loads.submitTo(shard));
+        if (missed.size() <= FEW_PARTITIONS) {
+            missed.keySet()
+                    .forEach(partition -> lanes.of(request.map(), partition).allLoadsCame());
         }
+    }
 
-        @Override
-        protected MapGetAllCodec.RequestParameters decodeClientMessage(ClientMessage message) {
-            MapGetAllCodec.RequestParameters getAll = new MapGetAllCodec.RequestParameters();
-            getAll.name = request.map();
-            getAll.keys = request.keys();
-            return getAll;
-        }
-
-        /** Hazelcast sends only errors this way. The single gets will meet them too. */
-        @Override
-        protected void sendClientMessage(ClientMessage error) {
-            answer.send();
-        }
-
-        @Override
-        protected void processMessage() {
-            Map<Integer, List<MessageKey>> missed = readHits();
-            if (request.memoryOnly()) {
-                missed.values().forEach(its -> its.forEach(wanted -> answer.settle(wanted.index(), null)));
-                return;
-            }
-            Map<ShardLanes, UnqueuedLoads> byShard = new HashMap<>();
-            missed.forEach((partition, its) -> byShard.computeIfAbsent(
-                            lanes.of(request.map(), partition),
-                            first -> new UnqueuedLoads(engine, memory, request.map()))
-                    .add(new Misses(request, endpoint.getUuid(), answer, its)));
-            byShard.forEach((shard, loads) -> loads.submitTo(shard));
-            if (missed.size() <= FEW_PARTITIONS) {
-                missed.keySet()
-                        .forEach(partition -> lanes.of(request.map(), partition).allLoadsCame());
+    /** Returns the other keys by their partition. */
+    private Map<Integer, List<MessageKey>> readHits(String map, List<MessageKey> keys, ReadAnswers.Answer answer) {
+        Map<Integer, List<MessageKey>> missed = new HashMap<>();
+        GridRecordStore lastHit = null;
+        int hits = 0;
+        for (MessageKey wanted : keys) {
+            GridRecordStore records = memory.readable(map, wanted.partition());
+            Data value = records == null ? null : memory.read(records, wanted.key());
+            if (value == null) {
+                missed.computeIfAbsent(wanted.partition(), first -> new ArrayList<>())
+                        .add(wanted);
+            } else if (answer.settle(wanted.index(), value)) {
+                counts.count(map, true);
+                lastHit = records;
+                hits++;
             }
         }
-
-        /** Returns the other keys by their partition. */
-        private Map<Integer, List<MessageKey>> readHits() {
-            Map<Integer, List<MessageKey>> missed = new HashMap<>();
-            GridRecordStore lastHit = null;
-            int hits = 0;
-            for (MessageKey wanted : keys) {
-                GridRecordStore records = memory.readable(request.map(), wanted.partition());
-                Data value = records == null ? null : memory.read(records, wanted.key());
-                if (value == null) {
-                    missed.computeIfAbsent(wanted.partition(), first -> new ArrayList<>())
-                            .add(wanted);
-                } else if (answer.settle(wanted.index(), value)) {
-                    counts.count(request.map(), true);
-                    lastHit = records;
-                    hits++;
-                }
-            }
-            if (lastHit != null) {
-                memory.countInStatistics(lastHit, hits, answer.ageNanos());
-            }
-            return missed;
+        if (lastHit != null) {
+            memory.countInStatistics(lastHit, hits, answer.ageNanos());
         }
+        return missed;
     }
 
     /** Takes the missed keys of one partition into the answer. */

@@ -119,7 +119,7 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
             case SET -> records().setsLoad();
             case DELETE -> arguments.store().readsBack();
             case PUT_ALL -> ((PutAllOperation) operation).isHasMapListener();
-            case SET_ALL -> false;
+            case SETS, SET_ALL -> false;
         };
     }
 
@@ -250,7 +250,7 @@ final class OpenWrite implements OperationResponseHandler<Operation>, BatchedBac
                 StoreStep.countRemoval(state.setOldValue(first.oldValue));
                 RemoveOpSteps.ON_DELETE.runStep(state);
             }
-            case SET_ALL, PUT_ALL -> {
+            case SETS, SET_ALL, PUT_ALL -> {
                 Map<Data, @Nullable Object> values = new HashMap<>();
                 List<Object> oldValues = new ArrayList<>();
                 for (Row row : rows) {
