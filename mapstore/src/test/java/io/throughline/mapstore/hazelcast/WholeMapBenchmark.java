@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +41,7 @@ class WholeMapBenchmark {
             .mapToObj(number -> "" + KeyPartition.of("key-" + number, 271))
             .collect(Collectors.joining(","));
 
-    private Side grid;
-    private List<Connection> shards;
+    private final List<Connection> shards = new ArrayList<>();
 
     private record Append() implements EntryProcessor<String, String, Void> {
         @Override
@@ -59,8 +59,7 @@ class WholeMapBenchmark {
                                 + "  ending: {value-format: text, entry-ttl: row}\n");
                 Connection first = database.connect("shard-1");
                 Connection second = database.connect("shard-2")) {
-            grid = side;
-            shards = List.of(first, second);
+            shards.addAll(List.of(first, second));
             IMap<String, String> kv = side.map("kv");
             // Without a listener, the first expired rows would wait for their application.
             side.map("ending").addEntryListener((EntryExpiredListener<String, String>) _ -> {}, "no key", false);
@@ -68,35 +67,38 @@ class WholeMapBenchmark {
                     .mapToObj(number -> "key-" + number)
                     .collect(Collectors.toSet());
             String update = "UPDATE kv.entries SET value = value || '!'";
-            compareCall("clear", ROWS, kv::clear, "DELETE FROM kv.entries");
+            compareCall(side, "clear", ROWS, kv::clear, "DELETE FROM kv.entries");
             compareCall(
+                    side,
                     "removeAll",
                     ROWS,
                     () -> kv.removeAll(Predicates.greaterThan("this", "u")),
                     "DELETE FROM kv.entries WHERE value > 'u'");
-            compareCall("executeOnEntries", ROWS, () -> kv.executeOnEntries(new Append()), update);
+            compareCall(side, "executeOnEntries", ROWS, () -> kv.executeOnEntries(new Append()), update);
             compareCall(
+                    side,
                     "executeOnKeys",
                     tenth.size(),
                     () -> kv.executeOnKeys(tenth, new Append()),
                     update + " WHERE key = ANY ('{" + String.join(",", tenth) + "}')");
             if (WORKLOADS.contains("purge")) {
-                SideBySide.compare("purge", this::purge, () -> {
-                    fill("ending");
+                SideBySide.compare("purge", () -> purge(side), () -> {
+                    fill(side, "ending");
                     return SideBySide.ofOneCall(ROWS, () -> onShards("DELETE FROM ending.entries"));
                 });
             }
         }
     }
 
-    private void compareCall(String name, int rows, Runnable call, String sql) throws Exception {
+    private void compareCall(Side grid, String name, int rows, Runnable call, String sql) throws Exception {
         if (WORKLOADS.contains(name)) {
-            SideBySide.compare(name, () -> onNewRows(rows, call), () -> onNewRows(rows, () -> onShards(sql)));
+            SideBySide.compare(
+                    name, () -> onNewRows(grid, rows, call), () -> onNewRows(grid, rows, () -> onShards(sql)));
         }
     }
 
-    private Turn onNewRows(int rows, Runnable call) throws SQLException {
-        fill("kv");
+    private Turn onNewRows(Side grid, int rows, Runnable call) throws SQLException {
+        fill(grid, "kv");
         Turn turn = SideBySide.ofOneCall(rows, call);
         assertThat(onShards("SELECT count(*) FROM kv.entries WHERE value LIKE '%v'"))
                 .isEqualTo(ROWS - rows);
@@ -104,8 +106,8 @@ class WholeMapBenchmark {
     }
 
     /** Members look for expired rows once a second, and that wait is part of the time. */
-    private Turn purge() throws SQLException {
-        fill("ending");
+    private Turn purge(Side grid) throws SQLException {
+        fill(grid, "ending");
         onShards("UPDATE ending.entries SET expires_at = now()");
         return SideBySide.ofOneCall(
                 ROWS,
@@ -113,7 +115,7 @@ class WholeMapBenchmark {
                         .until(() -> onShards("SELECT count(value) FROM ending.entries") == 0));
     }
 
-    private void fill(String map) throws SQLException {
+    private void fill(Side grid, String map) throws SQLException {
         grid.dropCopies(map);
         for (int shard = 0; shard < 2; shard++) {
             try (Statement statement = shards.get(shard).createStatement()) {
