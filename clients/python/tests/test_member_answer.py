@@ -9,6 +9,7 @@ ANSWERS = {
     "[REFUSED NOT_REPLICATED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED MAP_OUT_OF_SERVICE] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED OVERLOADED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
+    "[REFUSED OVERLOADED] request on a map. Slow down and try again, or give the members a larger heap.": Kind.ASK_THE_SHARD,
     "[REFUSED SHARD_UNAVAILABLE] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED DATABASE_REFUSED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED CLOCK_SKEW] put of key 'a'": Kind.AHEAD,

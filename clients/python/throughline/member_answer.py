@@ -31,6 +31,8 @@ _REFUSALS = frozenset(
 _REFUSALS_BY_ONE_MEMBER = frozenset({"DATABASE_REFUSED", "OVERLOADED", "SHARD_UNAVAILABLE", "NOT_REPLICATED", "MAP_OUT_OF_SERVICE"})
 
 _OUT_OF_REACH = frozenset({"SHARD_UNAVAILABLE", "WRITE_TIMEOUT", "OVERLOADED"})
+# A member's OVERLOADED says this if its own heap is short. That is no trouble of the shard, unlike a full queue.
+_SHORT_HEAP = "Slow down and try again, or give the members a larger heap."
 _STILL_OPEN = " Another try of this write got no answer, so it may be stored, now or later."
 
 
@@ -73,7 +75,8 @@ class MemberAnswer:
         found = _CODED.search(str(error))
         if found:
             outcome, code, story = found.groups()
-            return MemberAnswer(_kind(outcome, code), code, story)
+            heap_is_short = code == "OVERLOADED" and _SHORT_HEAP in story
+            return MemberAnswer(Kind.ASK_THE_SHARD if heap_is_short else _kind(outcome, code), code, story)
         # Another serialization error may have come after the store, from a backup say.
         if isinstance(error, HazelcastSerializationError) and str(TYPE_ID) in str(error):
             story = (

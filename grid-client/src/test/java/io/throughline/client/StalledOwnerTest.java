@@ -3,6 +3,7 @@ package io.throughline.client;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
@@ -112,6 +113,39 @@ class StalledOwnerTest {
                 .isGreaterThanOrEqualTo(3);
         assertThat(directCommits() - before).isBetween(2L, keys.size() / 5L);
         assertThat(TestClient.rows(grid, keys).values()).hasSameSizeAs(keys).containsOnly("burst");
+    }
+
+    @Test
+    void calls_fall_back_while_others_requests_fill_the_members_heap() {
+        String locked = grid.freshKey();
+        int partition = grid.client().getPartitionService().getPartition(locked).getPartitionId();
+        List<String> neighbours = Stream.generate(grid::freshKey)
+                .filter(key ->
+                        grid.client().getPartitionService().getPartition(key).getPartitionId() == partition)
+                .limit(2)
+                .toList();
+        IMap<String, String> stock = grid.client().getMap("kv");
+        String large = "v".repeat(1_000_000);
+        List<CompletableFuture<Void>> waiting = new ArrayList<>();
+        IMap<String, String> ofHolder = client.hazelcast().getMap("kv");
+        ofHolder.lock(locked);
+        try {
+            while (waiting.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
+                waiting.add(stock.setAsync(locked, large).toCompletableFuture());
+                // A get of the same client is answered only after the member has read the set.
+                stock.getAsync(neighbours.get(0))
+                        .handle((_, _) -> true)
+                        .toCompletableFuture()
+                        .join();
+            }
+            assertThatThrownBy(() -> stock.set(neighbours.get(0), "v")).hasMessageContaining("OVERLOADED]");
+
+            assertThat(kv.put(neighbours.get(1), "v")).isEqualTo(ServedBy.SHARD);
+            assertThat(TestClient.rows(grid, neighbours).values()).containsExactly("v");
+        } finally {
+            ofHolder.unlock(locked);
+            waiting.forEach(set -> set.handle((_, _) -> true).join());
+        }
     }
 
     private long directCommits() {

@@ -20,6 +20,9 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
     private static final Set<ErrorCode> OUT_OF_REACH =
             Set.of(ErrorCode.SHARD_UNAVAILABLE, ErrorCode.WRITE_TIMEOUT, ErrorCode.OVERLOADED);
 
+    /** A member's {@code OVERLOADED} says this if its own heap is short. That is no trouble of the shard, unlike a full queue. */
+    private static final String SHORT_HEAP = "Slow down and try again, or give the members a larger heap.";
+
     private static final String STILL_OPEN =
             " Another try of this write got no answer, so it may be stored, now or later.";
 
@@ -66,7 +69,12 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
         return Arrays.stream(ErrorCode.values())
                 .filter(code -> code.name().equals(coded.code()))
                 .findFirst()
-                .map(code -> new MemberAnswer(kind(code, coded.refused()), code, coded.story()));
+                .map(code -> new MemberAnswer(
+                        code == ErrorCode.OVERLOADED && coded.story().contains(SHORT_HEAP)
+                                ? Kind.ASK_THE_SHARD
+                                : kind(code, coded.refused()),
+                        code,
+                        coded.story()));
     }
 
     private static Kind kind(ErrorCode code, boolean refused) {
