@@ -16,9 +16,10 @@ from hazelcast.serialization.data import Data
 from test_breaker import Clock
 from test_key_formats import eventually
 from test_statement_vectors import serialized_string
-from throughline import evictor, invalidations
+from throughline import evictor, invalidations, notices
 from throughline.evictor import Evicted, Evictor
 from throughline.invalidations import Invalidations
+from throughline.notices import Change, Happened
 from throughline.overlay import Overlay
 
 TIME_TO_LIVE = 5
@@ -58,6 +59,12 @@ class Members:
     def evict_many(self, member: str, keys: list[str]) -> CacheFuture[Any]:
         self.calls.append((member, keys, CacheFuture()))
         return self.calls[-1][2]
+
+    def takes_notices(self, member: str) -> bool:
+        return True
+
+    def send_notice(self, partition: str, body: list[tuple[str, Change]]) -> CacheFuture[Any]:
+        return self.evict_many("notice", [key for key, _ in body])
 
     @property
     def under_way(self) -> list[tuple[str, list[str]]]:
@@ -138,6 +145,17 @@ def test_one_that_fails_is_sent_again_for_half_a_minute_and_then_its_partition_i
     told.members.fail(ClientOfflineError())
     told.sweep_after(3600)
     assert told.members.under_way == [("partition", ["a"])] and "a" in told.overlay
+
+
+def test_a_notice_is_repeated_however_long_its_owner_does_not_answer(told: Told, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(notices, "body", list)
+    answer = told.of("a", [Change("a", 1, Happened.ADDED, "value")])
+    told.members.answer(Evicted.HEARD)
+    told.members.fail(ClientOfflineError())
+    told.sweep_after(3600)
+    assert told.members.under_way == [("notice", ["a"])] and not answer.done()
+    told.members.answer(True)
+    assert answer.done()
 
 
 def test_one_that_is_denied_is_given_up_with_a_warning(told: Told, caplog: pytest.LogCaptureFixture):

@@ -129,7 +129,7 @@ class Invalidations:
         self._lock = threading.Lock()
         self._members: dict[UUID | None, _Member] = {}
         self._partitions = PartitionEvictions(evictor, overlay, clock)
-        self._notices = Notices(evictor, self._partitions.report_loss, clock)
+        self._notices = Notices(evictor, self._partitions.report_loss)
         self._sweep_is_due = False
 
     @property

@@ -27,7 +27,6 @@ _MOST_BYTES = 16 << 20
 _OVERHEAD_BYTES = 200
 _CHANGES_OF_A_NOTICE = 256
 _BYTES_OF_A_NOTICE = 1 << 20
-_PATIENCE_SECONDS = 60.0
 
 
 class Happened(IntEnum):
@@ -96,7 +95,6 @@ class _Call:
 
 @dataclass
 class _Queue:
-    end: float
     waiting: deque[_Waiting] = field(default_factory=deque)
     under_way: _Call | None = None
     has_failed: bool = False
@@ -108,10 +106,9 @@ class Notices:
     Each partition has one notice under way, so changes arrive in their order. A notice is repeated until it is answered.
     """
 
-    def __init__(self, evictor: Evictor, report_loss: Callable[[str], None], clock: Callable[[], float]):
+    def __init__(self, evictor: Evictor, report_loss: Callable[[str], None]):
         self._evictor = evictor
         self._report_loss = report_loss
-        self._clock = clock
         self._lock = threading.Lock()
         self._queues: dict[int, _Queue] = {}
         self._count = 0
@@ -127,7 +124,7 @@ class Notices:
             if self._held_bytes < 2 * _MOST_BYTES:
                 changes.append(change if self._held_bytes < _MOST_BYTES else change._replace(value=None, old_value=None))
                 self._held_bytes += changes[-1].size
-            elif self._is_heard:
+            elif self._is_heard or self._count:
                 self._report_loss("too many writes were waiting to be reported")
 
     def release(self, changes: list[Change]) -> None:
@@ -138,7 +135,7 @@ class Notices:
         """The changes wait for the next `send`."""
         with self._lock:
             for number, change in enumerate(changes, 1):
-                queue = self._queues.setdefault(partition, _Queue(self._clock() + _PATIENCE_SECONDS))
+                queue = self._queues.setdefault(partition, _Queue())
                 queue.waiting.append(_Waiting(key, change, on_end if number == len(changes) else None))
             self._count += len(changes)
 
@@ -166,10 +163,6 @@ class Notices:
     def _take_call(self, partition: int, ended: list[_Waiting]) -> _Call | None:
         queue, owner = self._queues.get(partition), self._evictor.owner(partition)
         if queue is None:
-            return None
-        if self._clock() >= queue.end:
-            self._report_loss("they have not answered for a minute")
-            ended += self._remove(partition, len(queue.waiting))
             return None
         if owner is None or not self._evictor.is_connected or (queue.under_way and queue.under_way.owner == owner):
             return None
@@ -201,7 +194,6 @@ class Notices:
             if error is not None:
                 self._report_loss(DENIED)
             self._is_heard = is_heard
-            queue.end = self._clock() + _PATIENCE_SECONDS
             ended = self._remove(call.partition, len(call.changes))
         _end(ended)
         self._send(call.partition)

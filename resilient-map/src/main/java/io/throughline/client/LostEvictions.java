@@ -12,7 +12,6 @@ interface LostEvictions {
     String CLOSED = "this client was closed before they answered";
     String DENIED = "they deny this user the eviction";
     String BACKLOG = "too many writes were waiting to be reported";
-    String SILENT = "they have not answered for a minute";
     String NO_MEMBER = "the Hazelcast instance is not connected";
 
     void report(String map, String reason);

@@ -30,7 +30,6 @@ final class Notices {
     private static final long MOST_BYTES = 16 << 20;
 
     private static final int BYTES_OF_A_NOTICE = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private record Place(String map, int partition) {}
@@ -40,7 +39,6 @@ final class Notices {
 
     private static final class Queue {
         private final Deque<Waiting> waiting = new ArrayDeque<>();
-        private Deadline end = Deadline.after(PATIENCE);
         private Deadline nextCall = Deadline.now();
         private @Nullable Call underWay;
     }
@@ -63,7 +61,7 @@ final class Notices {
     void hold(String map, RowChange change, List<RowChange> changes) {
         long held = heldBytes.get();
         if (held >= 2 * MOST_BYTES) {
-            if (!heardUntil.hasPassed()) {
+            if (!heardUntil.hasPassed() || size() > 0) {
                 lost.report(map, LostEvictions.BACKLOG);
             }
             return;
@@ -122,11 +120,6 @@ final class Notices {
         if (queue == null) {
             return null;
         }
-        if (queue.end.hasPassed()) {
-            lost.report(place.map(), LostEvictions.SILENT);
-            remove(place, queue, queue.waiting.size(), ended);
-            return null;
-        }
         boolean isDue = queue.underWay == null
                 ? queue.nextCall.hasPassed()
                 : !queue.underWay.owner().equals(owner);
@@ -171,7 +164,6 @@ final class Notices {
             } else if (heard) {
                 heardUntil = Deadline.after(Duration.ofSeconds(1));
             }
-            queue.end = Deadline.after(PATIENCE);
             remove(call.place(), queue, call.changes().size(), ended);
         }
         end(ended);

@@ -22,7 +22,7 @@ import java.util.Set;
 /** Takes the notices of resilient clients, from their connections and from within this member. Thread-safe. */
 public final class DirectEvents implements Feature {
 
-    /** A client repeats a notice for a minute. A write that has been forgotten is only heard twice. */
+    /** A client repeats a notice until it is answered. A write that has been forgotten by then is heard twice. */
     private static final Duration REMEMBERED_FOR = Duration.ofMinutes(2);
 
     private static final int MOST_REMEMBERED = 50_000;
