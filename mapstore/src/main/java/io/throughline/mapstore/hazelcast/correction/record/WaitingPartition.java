@@ -14,6 +14,7 @@ import com.hazelcast.spi.impl.operationexecutor.OperationRunner;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -45,6 +46,7 @@ public final class WaitingPartition extends InternalPartitionImpl {
     private final OperationRunner runner;
     private final NewOwners newOwners;
     private final Predicate<String> storedMaps;
+    private final Consumer<MigrationRequestOperation> beforeMigration;
     private volatile boolean repairsBackup;
 
     private WaitingPartition(
@@ -52,7 +54,8 @@ public final class WaitingPartition extends InternalPartitionImpl {
             RunningWrites writes,
             OperationRunner runner,
             NewOwners newOwners,
-            Predicate<String> storedMaps)
+            Predicate<String> storedMaps,
+            Consumer<MigrationRequestOperation> beforeMigration)
             throws ReflectiveOperationException {
         super(
                 hazelcasts.getPartitionId(),
@@ -65,14 +68,20 @@ public final class WaitingPartition extends InternalPartitionImpl {
         this.runner = runner;
         this.newOwners = newOwners;
         this.storedMaps = storedMaps;
+        this.beforeMigration = beforeMigration;
     }
 
     /**
      * Must be called before the member joins, because each partition's runner keeps the entry that its first operation has found.
      *
+     * @param beforeMigration runs on the owner's partition thread when a migration has got the mark
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    public static void putInto(NodeEngineImpl engine, OperationQueues queues, Predicate<String> storedMaps)
+    public static void putInto(
+            NodeEngineImpl engine,
+            OperationQueues queues,
+            Predicate<String> storedMaps,
+            Consumer<MigrationRequestOperation> beforeMigration)
             throws ReflectiveOperationException {
         OperationRunner[] runners =
                 engine.getOperationService().getOperationExecutor().getPartitionOperationRunners();
@@ -80,7 +89,12 @@ public final class WaitingPartition extends InternalPartitionImpl {
         NewOwners newOwners = new NewOwners(engine);
         for (int partition = 0; partition < table.length; partition++) {
             table[partition] = new WaitingPartition(
-                    table[partition], queues.writesOf(partition), runners[partition], newOwners, storedMaps);
+                    table[partition],
+                    queues.writesOf(partition),
+                    runners[partition],
+                    newOwners,
+                    storedMaps,
+                    beforeMigration);
         }
         if (!(engine.getNode().partitionService.getPartition(0, false) instanceof WaitingPartition)) {
             throw new NoSuchFieldException("getInternalPartitions does not return the partition table itself");
@@ -94,16 +108,20 @@ public final class WaitingPartition extends InternalPartitionImpl {
             return false;
         }
         boolean ofOwner = HazelcastRuntime.isRunningOnPartitionThread() && isLocal();
-        if (ofOwner
-                && runner.currentTask() instanceof MigrationRequestOperation request
-                && newOwners.mustWait(request.getMigrationInfo(), System.nanoTime())) {
+        MigrationRequestOperation request =
+                ofOwner && runner.currentTask() instanceof MigrationRequestOperation asking ? asking : null;
+        if (request != null && newOwners.mustWait(request.getMigrationInfo(), System.nanoTime())) {
             return false;
         }
         if (ofOwner) {
             writes.waitedUntil(newOwners.lastLease());
         }
         repairsBackup = ofOwner && !(runner.currentTask() instanceof Operation);
-        return (!ofOwner || repairsBackup || writes.mayMigrate(System.nanoTime())) && super.setMigrating();
+        boolean marked = (!ofOwner || repairsBackup || writes.mayMigrate(System.nanoTime())) && super.setMigrating();
+        if (marked && request != null) {
+            beforeMigration.accept(request);
+        }
+        return marked;
     }
 
     @Override
