@@ -193,7 +193,6 @@ class MovingInTest {
     }
 
     @Test
-    @Tag("gate")
     void objects_arrive_with_all_their_schemas_and_in_their_partitions() {
         Map<Object, Object> entries = new HashMap<>();
         IntStream.range(0, 1_200)

@@ -55,7 +55,6 @@ class InitCommandTest {
     }
 
     @Test
-    @Tag("gate")
     void what_it_applied_carries_a_grid_and_is_kept_when_it_runs_again() throws IOException {
         InitRun applied = init(servers, "--apply", "--any-map", "--password-file", superuser());
 

@@ -102,7 +102,6 @@ class DropInApplicationTest {
     }
 
     @Test
-    @Tag("gate")
     void boots_cache_manager_stays_in_charge_and_its_entries_survive_a_restart() {
         try (ConfigurableApplicationContext first =
                 run(WithFile.class, MEMBER, "--spring.hazelcast.config=" + ownFile.toUri())) {

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Members, resilient clients and commands refuse a shard that lacks a schema migration. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
-@Tag("gate")
 class OutdatedSchemaTest {
 
     private static final String REFUSAL = "shard-1: " + SchemaVersion.OUTDATED;

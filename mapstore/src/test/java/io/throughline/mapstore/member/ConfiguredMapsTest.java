@@ -74,7 +74,6 @@ import org.slf4j.LoggerFactory;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-@Tag("gate")
 class ConfiguredMapsTest {
 
     private static final String MAPS = """

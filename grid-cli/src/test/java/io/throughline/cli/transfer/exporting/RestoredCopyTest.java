@@ -50,7 +50,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Execution(ExecutionMode.SAME_THREAD)
 @Tag("slow")
-@Tag("gate")
 class RestoredCopyTest {
 
     private static final String DATABASE = "postgres";

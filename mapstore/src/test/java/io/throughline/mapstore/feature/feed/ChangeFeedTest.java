@@ -53,7 +53,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
-@Tag("gate")
 class ChangeFeedTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

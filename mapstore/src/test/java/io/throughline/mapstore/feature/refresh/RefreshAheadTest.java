@@ -104,7 +104,6 @@ class RefreshAheadTest {
     }
 
     @Test
-    @Tag("gate")
     void nobody_waits_for_what_is_read_all_the_time() {
         String key = newKey("hot");
         kv.set(key, "v");
