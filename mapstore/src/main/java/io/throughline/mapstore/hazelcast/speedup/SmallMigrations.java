@@ -7,13 +7,17 @@ import com.hazelcast.internal.partition.operation.MigrationRequestOperation;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.lang.invoke.VarHandle;
 
 /**
  * Lets a small partition migrate in one message. Hazelcast (5.7.0, {@code MigrationRequestOperation}) sends one for each map and awaits its
  * answer, while the partition serves no calls. Its property {@code hazelcast.partition.migration.fragments.enabled} would end that for all
- * partitions, but a large one must travel in chunks to fit into the heap. Thread-safe.
+ * partitions, but a large one must travel in chunks to fit into the heap.
+ *
+ * <p>The destination only logs a failure to take such a message ({@code MapReplicationOperation.run}). So it carries nothing but copies of
+ * rows, and goes only to a member without older copies, which a failure would leave in place. Thread-safe.
  */
 public final class SmallMigrations {
 
@@ -32,19 +36,27 @@ public final class SmallMigrations {
 
     /** To be called on the partition thread of the owner, before the migration begins. */
     public void sendWholeIfSmall(MigrationRequestOperation request) {
-        if (hasSmallMaps(request.getPartitionId()) && !hasOtherStructures(request.getPartitionId())) {
+        if (request.getMigrationInfo().getDestinationCurrentReplicaIndex() < 0
+                && hasFewCopiesOnly(request.getPartitionId())
+                && !hasOtherStructures(request.getPartitionId())) {
             inFragments.set(request, false);
         }
     }
 
-    private boolean hasSmallMaps(int partition) {
+    private boolean hasFewCopiesOnly(int partition) {
         long bytes = 0;
         for (RecordStore<?> store : engine.<MapService>getService(MapService.SERVICE_NAME)
                 .getMapServiceContext()
                 .getPartitionContainer(partition)
                 .getAllRecordStores()) {
             // Hazelcast does not know the size of entries with the in-memory format OBJECT.
-            if (store.getOwnedEntryCost() == 0 && store.size() > 0) {
+            boolean isMeasured = store.size() == 0 || store.getOwnedEntryCost() > 0;
+            boolean isUnused = store.size() == 0
+                    && !store.getMapContainer()
+                            .getMapConfig()
+                            .getMapStoreConfig()
+                            .isEnabled();
+            if (!(store instanceof GridRecordStore ? isMeasured : isUnused)) {
                 return false;
             }
             bytes += store.getOwnedEntryCost();

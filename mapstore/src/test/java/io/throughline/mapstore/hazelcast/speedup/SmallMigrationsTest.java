@@ -1,15 +1,13 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.hazelcast.config.InMemoryFormat;
-import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.partition.FragmentedMigrationAwareService;
 import com.hazelcast.internal.partition.PartitionMigrationEvent;
 import com.hazelcast.internal.partition.PartitionReplicationEvent;
 import com.hazelcast.internal.services.ServiceNamespace;
-import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.servicemanager.impl.ServiceManagerImpl;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -30,14 +28,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SmallMigrationsTest {
 
     @Test
-    void only_a_partition_that_is_large_or_of_unknown_size_migrates_map_by_map(GridDatabase database) {
+    void only_a_few_copies_of_rows_for_a_new_replica_travel_in_one_message(GridDatabase database) {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             HazelcastInstance first = grid.member(0);
-            first.getConfig().addMapConfig(new MapConfig("objects").setInMemoryFormat(InMemoryFormat.OBJECT));
-            first.getMap("bytes").set("large", new byte[5 << 20]);
-            first.getMap("objects").set("unknown", "size");
-            first.getMap("bytes").set("small", "entry");
-            first.getMap("bytes").lock("small");
+            for (int number = 0; number < 5; number++) {
+                grid.kv().putTransient(Partitions.neighbourOf(first, "large"), "x".repeat(1_000_000), 1, HOURS);
+            }
+            first.getMap("in-memory").set("unstored", "entry");
+            grid.kv().putTransient("small", "copy", 1, HOURS);
+            grid.kv().lock("small");
             WholeCopies copies = new WholeCopies();
             ((ServiceManagerImpl) Partitions.engine(first).getServiceManager()).registerService("whole-copies", copies);
 
@@ -46,13 +45,15 @@ class SmallMigrationsTest {
 
             assertThat(copies.partitions)
                     .hasSize(first.getPartitionService().getPartitions().size() - 2)
-                    .doesNotContain(Partitions.of(first, "large"), Partitions.of(first, "unknown"));
-            IMap<String, Object> bytes = second.getMap("bytes");
-            assertThat(bytes.isLocked("small")).isTrue();
-            grid.kill(first);
-            assertThat(bytes.get("small")).isEqualTo("entry");
-            assertThat((byte[]) bytes.get("large")).hasSize(5 << 20);
-            assertThat(second.getMap("objects").get("unknown")).isEqualTo("size");
+                    .doesNotContain(Partitions.of(first, "large"), Partitions.of(first, "unstored"));
+            assertThat(Partitions.inMemory(second, "small")).isEqualTo("copy");
+
+            copies.partitions.clear();
+            first.getCluster().demoteLocalDataMember();
+
+            assertThat(copies.partitions).isEmpty();
+            assertThat(second.getMap("kv").isLocked("small")).isTrue();
+            assertThat(second.getMap("in-memory").get("unstored")).isEqualTo("entry");
         }
     }
 
