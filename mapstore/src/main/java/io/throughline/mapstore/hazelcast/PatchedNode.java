@@ -36,6 +36,7 @@ import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
 import io.throughline.mapstore.hazelcast.speedup.BatchReceiver;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
+import io.throughline.mapstore.hazelcast.speedup.MigrationsInTurn;
 import io.throughline.mapstore.hazelcast.speedup.PromptMigrations;
 import io.throughline.mapstore.hazelcast.speedup.PromptPromotions;
 import io.throughline.mapstore.hazelcast.speedup.WriteCoalescer;
@@ -60,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The others are {@link MemberLease}, {@link ForgottenMaster},
  * {@link HeldBackups}, {@link BatchReceiver}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas},
- * {@link InterimOwners} and {@link PromptMigrations}. Immutable.
+ * {@link InterimOwners}, {@link MigrationsInTurn} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -252,6 +253,9 @@ public final class PatchedNode extends DefaultNodeContext {
             Consumer<Packet> packets = !states.isSwitchedOff(Patch.INLINE_BACKUP_ACKS) && coalescing
                     ? new BackupAcks(node.getNodeEngine())
                     : node.getNodeEngine().getPacketDispatcher();
+            if (announcesMigrations) {
+                packets = new MigrationsInTurn(node.getNodeEngine(), packets);
+            }
             return new InboundHandler[] {
                 new PacketDecoder(connection, lease.before(batches.before(backups.before(backupHooks.before(packets)))))
             };
