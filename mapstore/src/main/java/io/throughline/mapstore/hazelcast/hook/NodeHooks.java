@@ -8,6 +8,7 @@ import com.hazelcast.internal.cluster.impl.AbstractJoiner;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.partition.impl.MigrationManagerImpl;
+import com.hazelcast.internal.partition.operation.MigrationRequestOperation;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.internal.services.ManagedService;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The hooks into a member's joins, connections and thread pools. Each of them has one user. Stateless. */
@@ -68,6 +70,13 @@ public final class NodeHooks {
         Object thread = PrivateFields.get(MigrationManagerImpl.class, "migrationThread", migrations);
         PrivateFields.set(thread.getClass(), "sleepTime", thread, sleepMillis);
         PrivateFields.set(MigrationManagerImpl.class, "delayedResumeMigrationTrigger", migrations, resumption);
+    }
+
+    /** Returns what makes a migration send its whole partition in one message. */
+    public static Consumer<MigrationRequestOperation> linkWholeMigrations() throws ReflectiveOperationException {
+        var inFragments =
+                PrivateFields.handle(MigrationRequestOperation.class, "fragmentedMigrationEnabled", boolean.class);
+        return request -> inFragments.set(request, false);
     }
 
     /** Replaces the addresses that the joiner skips when it searches for other clusters. */

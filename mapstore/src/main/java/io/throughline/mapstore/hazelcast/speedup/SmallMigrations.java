@@ -8,8 +8,8 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.hook.PrivateFields;
-import java.lang.invoke.VarHandle;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
+import java.util.function.Consumer;
 
 /**
  * Lets a small partition migrate in one message. Hazelcast (5.7.0, {@code MigrationRequestOperation}) sends one for each map and awaits its
@@ -25,13 +25,12 @@ public final class SmallMigrations {
     private static final long MOST_BYTES = 4 << 20;
 
     private final NodeEngineImpl engine;
-    private final VarHandle inFragments;
+    private final Consumer<MigrationRequestOperation> sendWhole;
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
     public SmallMigrations(NodeEngineImpl engine) throws ReflectiveOperationException {
         this.engine = engine;
-        this.inFragments =
-                PrivateFields.handle(MigrationRequestOperation.class, "fragmentedMigrationEnabled", boolean.class);
+        this.sendWhole = NodeHooks.linkWholeMigrations();
     }
 
     /** To be called on the partition thread of the owner, before the migration begins. */
@@ -39,7 +38,7 @@ public final class SmallMigrations {
         if (request.getMigrationInfo().getDestinationCurrentReplicaIndex() < 0
                 && hasFewCopiesOnly(request.getPartitionId())
                 && !hasOtherStructures(request.getPartitionId())) {
-            inFragments.set(request, false);
+            sendWhole.accept(request);
         }
     }
 
