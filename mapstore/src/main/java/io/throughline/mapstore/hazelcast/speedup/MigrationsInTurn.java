@@ -49,7 +49,7 @@ public final class MigrationsInTurn implements Consumer<Packet> {
         AtomicReference<@Nullable Packet> held = new AtomicReference<>(packet);
         Runnable pass = () -> Optional.ofNullable(held.getAndSet(null)).ifPresent(next);
         engine.getOperationService().execute(new PartitionTask(packet.getPartitionId(), pass));
-        var unused = engine.getExecutionService().schedule(pass, longestWait.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = engine.getExecutionService().schedule(pass, longestWait.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** An operation begins with its type, as a response does. */
