@@ -1,8 +1,9 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
-import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.partition.FragmentedMigrationAwareService;
 import com.hazelcast.internal.partition.PartitionMigrationEvent;
@@ -29,13 +30,14 @@ class SmallMigrationsTest {
 
     @Test
     void only_a_few_copies_of_rows_for_a_new_replica_travel_in_one_message(GridDatabase database) {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(
+                database, 1, yaml -> "fallback: {overlay: 10m}\n" + yaml, SmallMigrationsTest::withLongTtl)) {
             HazelcastInstance first = grid.member(0);
             for (int number = 0; number < 5; number++) {
-                grid.kv().putTransient(Partitions.neighbourOf(first, "large"), "x".repeat(1_000_000), 1, HOURS);
+                grid.kv().set(Partitions.neighbourOf(first, "large"), "x".repeat(1_000_000));
             }
             first.getMap("in-memory").set("unstored", "entry");
-            grid.kv().putTransient("small", "copy", 1, HOURS);
+            grid.kv().set("small", "copy");
             grid.kv().lock("small");
             WholeCopies copies = new WholeCopies();
             ((ServiceManagerImpl) Partitions.engine(first).getServiceManager()).registerService("whole-copies", copies);
@@ -55,6 +57,13 @@ class SmallMigrationsTest {
             assertThat(second.getMap("kv").isLocked("small")).isTrue();
             assertThat(second.getMap("in-memory").get("unstored")).isEqualTo("entry");
         }
+    }
+
+    /** The copies must outlast the join. */
+    private static void withLongTtl(Config config) {
+        config.addMapConfig(new MapConfig("kv").setBackupCount(2).setTimeToLiveSeconds(600));
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", "620");
+        config.setProperty("hazelcast.operation.backup.timeout.millis", "600000");
     }
 
     /** Hazelcast asks such a service for a whole partition only if the migration has no fragments. */
