@@ -153,10 +153,14 @@ class StoredOnceTest {
         String key = key("not-applied");
         IMap<String, String> decided = grid.member(0).getMap("decided");
         decided.set(key, "old");
-        // The change feed misses this update, so the replace meets it only in its row.
-        shop.execute("""
-                SET session_replication_role = replica;
-                UPDATE decided.entries SET value = 'unseen' WHERE key = '%s'""".formatted(key));
+        // The row changes while the batch is on its way, so the replace meets the change only there, whatever memory held.
+        FaultProxy.Delay batch = proxy.delay("too-late");
+        Thread.ofPlatform().start(() -> {
+            try (batch) {
+                await().untilTrue(batch.met());
+                overwrite("decided", key, "unseen");
+            }
+        });
 
         assertThat(resultOf(withoutAnswer("too-late", () -> decided.replace(key, "old", "too-late"), () -> {})))
                 .isFalse();
