@@ -69,12 +69,15 @@ class EarlyLoadsTest {
 
     /** On a busy machine some get one, as their lane is late. */
     @Test
-    void misses_of_get_getAll_and_put_take_no_thread() {
+    void misses_take_no_thread() {
         kv.set("a", "1");
         List<Runnable> misses = List.of(
                 () -> assertThat(kv.get("a")).isEqualTo("1"),
                 () -> assertThat(kv.getAll(Set.of("a", "none"))).isEqualTo(Map.of("a", "1")),
-                () -> assertThat(kv.put("a", "1")).isEqualTo("1"));
+                () -> assertThat(kv.put("a", "1")).isEqualTo("1"),
+                () -> assertThat(kv.putIfAbsent("a", "2")).isEqualTo("1"),
+                () -> assertThat(kv.executeOnKeys(Set.of("a", "none"), Map.Entry::getValue))
+                        .isEqualTo(Map.of("a", "1")));
         for (Runnable miss : misses) {
             await().until(() -> {
                 long before = threadsAskedFor();

@@ -47,6 +47,7 @@ final class Corrections {
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
         GridRecordStore records = GridRecordStore.of(state);
+        PartitionKeys.narrow(state);
         records.turnBegins(state.getNow());
         CallTimeouts.renew(state.getOperation());
         Step<?> aside = records.heldCalls().setAside(hazelcasts, state);

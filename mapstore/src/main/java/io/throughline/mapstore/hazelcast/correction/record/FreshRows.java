@@ -48,7 +48,7 @@ final class FreshRows implements RoutedStep.Route {
     /** Returns a step that loads rows and drops the entries that differ from them. The next step is chosen after that. */
     IMapOpStep load(Collection<Data> keys, Supplier<Step<?>> next) {
         IMapOpStep drop = RoutedStep.choosing(same -> keys.forEach(this::dropIfOutdated), next);
-        return keys.isEmpty() ? drop : RoutedStep.waiting(() -> read(keys), () -> drop);
+        return keys.isEmpty() ? drop : new ReadStep(keys, read -> rows = read, drop);
     }
 
     /** Does the same for one key, on the partition thread. */
@@ -57,11 +57,6 @@ final class FreshRows implements RoutedStep.Route {
         rows = arguments.store().read(List.of(arguments.key(key)));
         dropIfOutdated(key);
         return Objects.requireNonNull(rows.get(arguments.key(key)));
-    }
-
-    private void read(Collection<Data> keys) {
-        keys.forEach(key -> InputCheck.checkKey(key, state.getOperation()));
-        rows = arguments.store().read(keys.stream().map(arguments::key).toList());
     }
 
     /** @param key as the store takes it */

@@ -36,14 +36,12 @@ final class HeldValues implements RoutedStep.Route {
         values.clear(); // RowDecides may begin again.
         List<Data> missing = new ArrayList<>();
         for (Data key : state.getKeys()) {
-            if (store.isInPartition(key)) {
-                Record<?> record = store.getRecordOrNull(key, false);
-                if (record == null) {
-                    InputCheck.checkKey(key, state.getOperation());
-                    missing.add(key);
-                } else {
-                    values.put(key, record.getValue());
-                }
+            Record<?> record = store.getRecordOrNull(key, false);
+            if (record == null) {
+                InputCheck.checkKey(key, state.getOperation());
+                missing.add(key);
+            } else {
+                values.put(key, record.getValue());
             }
         }
         state.setKeysToLoad(missing);

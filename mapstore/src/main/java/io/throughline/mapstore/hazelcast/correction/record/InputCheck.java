@@ -102,10 +102,9 @@ public final class InputCheck {
                 check(entries.getKey(index), entries.getValue(index), state, foreign);
             }
         } else if (state.getKeys() != null) {
-            // These may be the keys of all partitions. Those of this one get checkKey if they have to be loaded.
+            // These get checkKey if they have to be loaded.
             for (Data key : state.getKeys()) {
-                if (!isOwnKey(key, state.getRecordStore().getMapContainer())
-                        && GridRecordStore.of(state).isInPartition(key)) {
+                if (!isOwnKey(key, state.getRecordStore().getMapContainer())) {
                     foreign.add(new Entry(key, null));
                 }
             }

@@ -45,10 +45,9 @@ final class InterceptedProcessors implements RoutedStep.Route {
         return step;
     }
 
-    /** Runs the processor on those keys that belong to the partition, and leaves the changes where the next step looks for them. */
+    /** Runs the processor on some keys of the partition, and leaves the changes where the next step looks for them. */
     static void processAll(State call, Collection<Data> keys) {
         List<State> entries = keys.stream()
-                .filter(GridRecordStore.of(call)::isInPartition)
                 .map(key -> processed(call, key))
                 .toList();
         call.setToStore(entries.stream().filter(InterceptedProcessors::isPut).toList());
