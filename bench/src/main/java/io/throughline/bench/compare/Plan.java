@@ -76,8 +76,8 @@ public record Plan(
                         && workload != Workload.DELETE
                         && workload != Workload.COUNTER
                         && !workload.delayed();
-            case RESILIENT, BASELINE, OBJECTS -> workload != Workload.COUNTER;
-            case THROUGHLINE, NEAR, EMBEDDED, SECURE, MAPSTORE, JDBC, IGNITE, INFINISPAN -> true;
+            case RESILIENT, OBJECTS -> workload != Workload.COUNTER;
+            case THROUGHLINE, BASELINE, NEAR, EMBEDDED, SECURE, MAPSTORE, JDBC, IGNITE, INFINISPAN -> true;
         };
     }
 
