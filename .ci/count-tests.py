@@ -11,12 +11,15 @@ from xml.etree import ElementTree
 
 # CI cannot install these. Where a container engine answers, .ci/with-engine makes its tests fail instead of skip.
 ACCEPTED_REASONS = ("no container engine answers", "a shallow clone lacks commit")
+LONGEST_MESSAGE = 3_000
 
 
 def outcome(test: ElementTree.Element) -> str:
     name = f"{test.get('classname')}.{test.get('name')}"
-    if test.find("failure") is not None or test.find("error") is not None:
-        print(f"{name} failed.")
+    if failures := test.findall("failure") + test.findall("error"):
+        # Of a long log only the end may be kept, so the cause stands here too.
+        message = " ".join(failures[0].get("message", "").split())
+        print(f"{name} failed: {message[:LONGEST_MESSAGE]}")
         return "failed"
     skipped = test.find("skipped")
     if skipped is None:

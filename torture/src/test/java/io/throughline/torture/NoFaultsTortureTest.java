@@ -3,7 +3,9 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.fixture.Launcher;
+import io.throughline.cli.fixture.Result;
 import io.throughline.cli.terminal.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -23,19 +25,22 @@ final class NoFaultsTortureTest {
         Launcher grid = Launcher.install(home);
         grid.archiveClasses();
 
-        JsonNode report = grid.run(
-                        "torture",
-                        "--json",
-                        "--faults=none",
-                        "--seconds=15",
-                        "--seed=3",
-                        "--key-format=any",
-                        "--value-format=any",
-                        "--clients=java,java,java,resilient,strategy",
-                        "--keys=count,bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,plain-bulk,destroyed")
-                .expect(ExitCode.DONE)
-                .json();
+        Result run = grid.run(
+                "torture",
+                "--json",
+                "--faults=none",
+                "--seconds=15",
+                "--seed=3",
+                "--key-format=any",
+                "--value-format=any",
+                "--clients=java,java,java,resilient,strategy",
+                "--keys=count,bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,plain-bulk,destroyed");
+        JsonNode report = run.json();
+        if (report instanceof ObjectNode fields) {
+            fields.remove("clients"); // Their latencies would bury the cause of a failure.
+        }
 
+        assertThat(run.status()).as("%s%n%s", report, run.err()).isEqualTo(ExitCode.DONE.status());
         assertThat(report.path("keyFormat").asText()).isEqualTo("any");
         assertThat(report.path("valueFormat").asText()).isEqualTo("any");
         assertThat(report.path("faults")).isEmpty();
