@@ -59,6 +59,20 @@ class LauncherTest {
     }
 
     @Test
+    void on_two_cores_the_torture_leaves_the_time_of_the_optimizing_compiler_to_its_grid() throws IOException {
+        Launcher launcher = Launcher.install(home);
+        Path bin = launcher.program("java", "echo \"$@\"");
+        Map<String, String> environment = Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin");
+
+        launcher.program("nproc", "echo 2");
+        assertThat(launcher.run(environment, "torture").out()).contains("-Xmx2g", "-XX:TieredStopAtLevel=1");
+        launcher.program("nproc", "echo 4");
+        assertThat(launcher.run(environment, "torture").out())
+                .contains("-Xmx2g")
+                .doesNotContain("TieredStopAtLevel");
+    }
+
+    @Test
     void without_java_it_says_what_to_install() throws IOException {
         Launcher launcher = Launcher.install(home);
         Path bin = launcher.program("dirname", "exec /usr/bin/dirname \"$@\"");
