@@ -3,6 +3,7 @@
 import os
 import subprocess
 import time
+import urllib.error
 import urllib.request
 from collections.abc import Iterator
 from contextlib import closing
@@ -66,6 +67,9 @@ def when_well(members: GridUnderTest) -> float:
         try:
             with urllib.request.urlopen(metrics_url.replace("/metrics", "/health/ready"), timeout=2):
                 return True
+        except urllib.error.HTTPError as not_ready:
+            not_ready.close()
+            return False
         except OSError:
             return False
 
