@@ -3,22 +3,19 @@ package io.throughline.mapstore.feature.excuses;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.instance.EndpointQualifier;
-import com.hazelcast.internal.nio.Bits;
 import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.server.ServerConnectionManager;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.SpiDataSerializerHook;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.spi.impl.operationservice.impl.Invocation;
 import com.hazelcast.spi.impl.operationservice.impl.OutboundOperationHandler;
 import com.hazelcast.spi.impl.operationservice.impl.operations.Backup;
-import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
@@ -59,7 +56,7 @@ final class BackupRelay extends OutboundOperationHandler {
 
     private final NodeEngineImpl engine;
     private final RowBackups rows;
-    private final boolean bigEndian;
+    private final MessageHeaders headers;
     private final Function<Member, BackupMember> newBackup;
     private final Map<UUID, BackupMember> backups = new ConcurrentHashMap<>();
 
@@ -71,7 +68,7 @@ final class BackupRelay extends OutboundOperationHandler {
         super(engine.getNode(), (InternalSerializationService) engine.getSerializationService());
         this.engine = engine;
         this.rows = new RowBackups(engine);
-        this.bigEndian = engine.getNode().getSerializationService().getByteOrder() == ByteOrder.BIG_ENDIAN;
+        this.headers = MessageHeaders.of(engine.getNode());
         this.newBackup = newBackup;
     }
 
@@ -161,14 +158,11 @@ final class BackupRelay extends OutboundOperationHandler {
 
     /** Tells whether Hazelcast should get a packet. An acknowledgement for a call of this member goes on with that call's id. */
     boolean passes(Packet packet) {
-        byte[] bytes = packet.toByteArray();
-        if (packet.getPacketType() != Packet.Type.OPERATION
-                || !packet.isFlagRaised(Packet.FLAG_OP_RESPONSE)
-                || Bits.readInt(bytes, Response.OFFSET_TYPE_ID, bigEndian)
-                        != SpiDataSerializerHook.BACKUP_ACK_RESPONSE) {
+        if (!headers.isBackupAck(packet)) {
             return true;
         }
-        long id = Bits.readLong(bytes, Response.OFFSET_CALL_ID, bigEndian);
+        byte[] bytes = packet.toByteArray();
+        long id = headers.callId(bytes);
         if (id < FIRST_ID) {
             return true;
         }
@@ -179,7 +173,7 @@ final class BackupRelay extends OutboundOperationHandler {
             return false;
         }
         if (caller instanceof Call call && isLocal(call)) {
-            Bits.writeLong(bytes, Response.OFFSET_CALL_ID, call.id(), bigEndian);
+            headers.setCallId(bytes, call.id());
             return true;
         }
         acknowledge(caller);

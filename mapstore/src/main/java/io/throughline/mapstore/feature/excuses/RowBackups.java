@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.excuses;
 
-import com.hazelcast.internal.nio.Bits;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.map.impl.MapDataSerializerHook;
@@ -12,9 +11,9 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +29,12 @@ final class RowBackups {
 
     private final InternalSerializationService serialization;
     private final MapServiceContext maps;
-    private final boolean bigEndian;
+    private final MessageHeaders headers;
 
     RowBackups(NodeEngineImpl engine) {
         this.serialization = (InternalSerializationService) engine.getSerializationService();
         this.maps = engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
-        this.bigEndian = serialization.getByteOrder() == ByteOrder.BIG_ENDIAN;
+        this.headers = MessageHeaders.of(engine.getNode());
     }
 
     /** Hazelcast passes the operation itself if a map has one backup, and its bytes if the map has more. */
@@ -60,10 +59,9 @@ final class RowBackups {
     /** Every identified object begins as a response does: with its factory and its type. Two bytes of the cluster's version may follow. */
     private @Nullable String mapOf(Data serialized) {
         byte[] bytes = serialized.toByteArray();
-        if (bytes.length <= Response.OFFSET_CALL_ID
+        if (!headers.hasFactory(bytes, MapDataSerializerHook.F_ID)
                 || (bytes[Response.OFFSET_IDENTIFIED] & IDENTIFIED) == 0
-                || Bits.readInt(bytes, Response.OFFSET_TYPE_FACTORY_ID, bigEndian) != MapDataSerializerHook.F_ID
-                || !changesCopies(Bits.readInt(bytes, Response.OFFSET_TYPE_ID, bigEndian))) {
+                || !changesCopies(headers.type(bytes))) {
             return null;
         }
         try {

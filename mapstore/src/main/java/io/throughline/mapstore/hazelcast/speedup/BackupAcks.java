@@ -1,8 +1,6 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
-import com.hazelcast.internal.nio.Bits;
 import com.hazelcast.internal.nio.Packet;
-import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.operation.BasePutOperation;
@@ -10,12 +8,10 @@ import com.hazelcast.map.impl.operation.BaseRemoveOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.PutAllOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.SpiDataSerializerHook;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.impl.Invocation;
 import com.hazelcast.spi.impl.operationservice.impl.OperationServiceImpl;
-import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
-import java.nio.ByteOrder;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import java.util.function.Consumer;
 
 /**
@@ -27,19 +23,18 @@ public final class BackupAcks implements Consumer<Packet> {
 
     private final NodeEngineImpl engine;
     private final OperationServiceImpl operations;
-    private final boolean bigEndian;
+    private final MessageHeaders headers;
 
     public BackupAcks(NodeEngineImpl engine) {
         this.engine = engine;
         this.operations = engine.getOperationService();
-        this.bigEndian = ((InternalSerializationService) engine.getSerializationService()).getByteOrder()
-                == ByteOrder.BIG_ENDIAN;
+        this.headers = MessageHeaders.of(engine.getNode());
     }
 
     @Override
     public void accept(Packet packet) {
-        if (isAck(packet)) {
-            long call = Bits.readLong(packet.toByteArray(), Response.OFFSET_CALL_ID, bigEndian);
+        if (headers.isBackupAck(packet)) {
+            long call = headers.callId(packet.toByteArray());
             Invocation<?> invocation = operations.getInvocationRegistry().get(call);
             if (invocation != null
                     && isClientsWrite(invocation.op)
@@ -49,13 +44,6 @@ public final class BackupAcks implements Consumer<Packet> {
             }
         }
         engine.getPacketDispatcher().accept(packet);
-    }
-
-    private boolean isAck(Packet packet) {
-        return packet.getPacketType() == Packet.Type.OPERATION
-                && packet.isFlagRaised(Packet.FLAG_OP_RESPONSE)
-                && Bits.readInt(packet.toByteArray(), Response.OFFSET_TYPE_ID, bigEndian)
-                        == SpiDataSerializerHook.BACKUP_ACK_RESPONSE;
     }
 
     /** The answer looks its map up, which makes one anew that was just destroyed, with its store. */

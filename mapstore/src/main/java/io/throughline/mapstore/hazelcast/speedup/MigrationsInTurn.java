@@ -1,12 +1,10 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
-import com.hazelcast.internal.nio.Bits;
 import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.partition.impl.PartitionDataSerializerHook;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -52,15 +50,13 @@ public final class MigrationsInTurn implements Consumer<Packet> {
         var _ = engine.getExecutionService().schedule(pass, longestWait.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** An operation begins with its type, as a response does. */
     private boolean bringsPartition(Packet packet) {
         if (!packet.isUrgent() || packet.getPacketType() != Packet.Type.OPERATION || packet.getPartitionId() < 0) {
             return false;
         }
         byte[] bytes = packet.toByteArray();
-        boolean bigEndian = engine.getNode().getSerializationService().getByteOrder() == ByteOrder.BIG_ENDIAN;
-        return bytes.length >= Response.OFFSET_CALL_ID
-                && Bits.readInt(bytes, Response.OFFSET_TYPE_FACTORY_ID, bigEndian) == PartitionDataSerializerHook.F_ID
-                && Bits.readInt(bytes, Response.OFFSET_TYPE_ID, bigEndian) == PartitionDataSerializerHook.MIGRATION;
+        MessageHeaders headers = MessageHeaders.of(engine.getNode());
+        return headers.hasFactory(bytes, PartitionDataSerializerHook.F_ID)
+                && headers.type(bytes) == PartitionDataSerializerHook.MIGRATION;
     }
 }

@@ -19,8 +19,8 @@ import com.hazelcast.spi.impl.operationservice.impl.operations.Backup;
 import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.UUID;
@@ -86,9 +86,9 @@ public final class HeldBackups implements MigrationAwareService {
 
     /** Takes the backups out of what a connection reads. */
     public Consumer<Packet> before(Consumer<Packet> others) {
-        boolean bigEndian = node.getSerializationService().getByteOrder() == ByteOrder.BIG_ENDIAN;
+        MessageHeaders headers = MessageHeaders.of(node);
         return packet -> {
-            if (isBackup(packet, bigEndian)) {
+            if (isBackup(packet, headers)) {
                 Replica replica = replicas[packet.getPartitionId()];
                 executor()
                         .execute(new PartitionTask(
@@ -117,16 +117,16 @@ public final class HeldBackups implements MigrationAwareService {
                 && replica.contains(namespace, 0, version);
     }
 
-    private boolean isBackup(Packet packet, boolean bigEndian) {
+    private boolean isBackup(Packet packet, MessageHeaders headers) {
         byte[] bytes = packet.toByteArray();
         return packet.getPacketType() == Packet.Type.OPERATION
                 && !packet.isUrgent()
                 && packet.getPartitionId() >= 0
                 && packet.getPartitionId() < replicas.length
                 && bytes.length > OFFSET_REPLICA_INDEX
-                && Bits.readInt(bytes, Response.OFFSET_TYPE_FACTORY_ID, bigEndian) == SpiDataSerializerHook.F_ID
-                && Bits.readInt(bytes, Response.OFFSET_TYPE_ID, bigEndian) == SpiDataSerializerHook.BACKUP
-                && Bits.readShort(bytes, OFFSET_PARTITION, bigEndian) == packet.getPartitionId();
+                && headers.hasFactory(bytes, SpiDataSerializerHook.F_ID)
+                && headers.type(bytes) == SpiDataSerializerHook.BACKUP
+                && Bits.readShort(bytes, OFFSET_PARTITION, headers.bigEndian()) == packet.getPartitionId();
     }
 
     private OperationExecutor executor() {

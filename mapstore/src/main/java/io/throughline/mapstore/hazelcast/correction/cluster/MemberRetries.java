@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.correction.cluster;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.IndeterminateOperationStateException;
-import com.hazelcast.internal.nio.Bits;
 import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerConnectionManager;
@@ -20,11 +19,10 @@ import com.hazelcast.spi.impl.operationservice.impl.InvocationRegistry;
 import com.hazelcast.spi.impl.operationservice.impl.OutboundOperationHandler;
 import com.hazelcast.spi.impl.operationservice.impl.responses.CallTimeoutResponse;
 import com.hazelcast.spi.impl.operationservice.impl.responses.ErrorResponse;
-import com.hazelcast.spi.impl.operationservice.impl.responses.Response;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.hazelcast.hook.InvocationHooks;
-import java.nio.ByteOrder;
+import io.throughline.mapstore.hazelcast.shared.MessageHeaders;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -57,7 +55,7 @@ public final class MemberRetries {
     private final InvocationHooks hooks;
     private final Predicate<Operation> runsOnce;
     private final Consumer<KeyBasedMapOperation> evict;
-    private final boolean bigEndian;
+    private final MessageHeaders headers;
 
     /** The calls that may have taken effect, until they end. Operations are equal only to themselves. */
     private final Map<Operation, Try> tries = new ConcurrentHashMap<>();
@@ -69,7 +67,7 @@ public final class MemberRetries {
         this.hooks = new InvocationHooks(engine);
         this.runsOnce = runsOnce;
         this.evict = evict;
-        this.bigEndian = engine.getNode().getSerializationService().getByteOrder() == ByteOrder.BIG_ENDIAN;
+        this.headers = MessageHeaders.of(engine.getNode());
     }
 
     /**
@@ -88,11 +86,11 @@ public final class MemberRetries {
         if (tries.isEmpty()) {
             return;
         }
-        int type = Bits.readInt(answer.toByteArray(), Response.OFFSET_TYPE_ID, bigEndian);
+        int type = headers.type(answer.toByteArray());
         if (type != SpiDataSerializerHook.ERROR_RESPONSE && type != SpiDataSerializerHook.CALL_TIMEOUT_RESPONSE) {
             return;
         }
-        Invocation<?> call = hazelcasts.get(Bits.readLong(answer.toByteArray(), Response.OFFSET_CALL_ID, bigEndian));
+        Invocation<?> call = hazelcasts.get(headers.callId(answer.toByteArray()));
         if (call != null && tries.containsKey(call.op)) {
             noteAnswer(call.op, read(answer));
         }
