@@ -153,7 +153,8 @@ class StoredOnceTest {
         String key = key("not-applied");
         IMap<String, String> decided = grid.member(0).getMap("decided");
         decided.set(key, "old");
-        // The row changes while the batch is on its way, so the replace meets the change only there, whatever memory held.
+        // The row changes while the batch is on its way, so the replace meets the change only there, whatever memory
+        // held.
         FaultProxy.Delay batch = proxy.delay("too-late");
         Thread.ofPlatform().start(() -> {
             try (batch) {

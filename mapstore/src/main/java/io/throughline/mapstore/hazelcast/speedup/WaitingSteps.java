@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,13 +32,14 @@ public final class WaitingSteps {
         this.threads = threads;
     }
 
-    Waiter newWaiter(Runnable operation) {
-        return new Waiter(operation);
+    /** @param takesLong is asked when all has ended. A step that would hold its lane up gets a thread. */
+    Waiter newWaiter(Runnable operation, BooleanSupplier takesLong) {
+        return new Waiter(operation, takesLong);
     }
 
     /** Queues the rows of a store that is already its operation's next step. */
     public void send(StoreStep store, State state, Runnable operation) {
-        Waiter waiter = new Waiter(operation);
+        Waiter waiter = new Waiter(operation, () -> false);
         waiter.writes = store.send(state, waiter::oneEnded);
         waiter.awaits(waiter.writes.size());
     }
@@ -63,12 +65,14 @@ public final class WaitingSteps {
         private static final int UNCOUNTED = Integer.MAX_VALUE;
 
         private final Runnable operation;
+        private final BooleanSupplier takesLong;
         private final AtomicInteger lacking = new AtomicInteger(UNCOUNTED);
         private List<PendingWrite> writes = List.of();
         private boolean seen;
 
-        private Waiter(Runnable operation) {
+        private Waiter(Runnable operation, BooleanSupplier takesLong) {
             this.operation = operation;
+            this.takesLong = takesLong;
         }
 
         /** Must be called once, when the step is in place. Some of the loads or stores may have ended already. */
@@ -80,7 +84,12 @@ public final class WaitingSteps {
         }
 
         void oneEnded() {
-            if (lacking.decrementAndGet() == 0) {
+            if (lacking.decrementAndGet() != 0) {
+                return;
+            }
+            if (takesLong.getAsBoolean()) {
+                goOnAlone();
+            } else {
                 goOnHere();
             }
         }

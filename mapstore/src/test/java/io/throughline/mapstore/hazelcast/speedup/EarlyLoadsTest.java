@@ -7,7 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.GetOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
+import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.throughline.mapstore.fixture.CachedCopies;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -48,7 +54,11 @@ class EarlyLoadsTest {
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = LongTtl.start(database, 1, yaml -> yaml + "partitions: 7\nread: {timeout: 6s}\n");
+        grid = LongTtl.start(
+                database,
+                1,
+                yaml -> yaml
+                        + "  objects: {key-format: any, value-format: text}\npartitions: 7\nread: {timeout: 6s}\n");
         kv = grid.kv();
     }
 
@@ -57,12 +67,12 @@ class EarlyLoadsTest {
         grid.close();
     }
 
+    private NodeEngine engine() {
+        return ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node.getNodeEngine();
+    }
+
     private long threadsAskedFor() {
-        return ((HazelcastInstanceProxy) grid.member(0))
-                .getOriginal()
-                .node
-                .getNodeEngine()
-                .getExecutionService()
+        return engine().getExecutionService()
                 .getExecutor(ExecutionService.MAP_STORE_OFFLOADABLE_EXECUTOR)
                 .getCompletedTaskCount();
     }
@@ -89,6 +99,26 @@ class EarlyLoadsTest {
             });
             assertThat(Objects.requireNonNull(CachedCopies.view(kv, "a")).getTtl())
                     .isEqualTo(LongTtl.TTL.toMillis());
+        }
+    }
+
+    /** A member without our IMap sends its asynchronous calls like this, if the map has a partitioning strategy. */
+    @Test
+    void a_call_in_another_partition_than_its_keys_finds_the_row() {
+        IMap<String, String> objects = grid.member(0).getMap("objects");
+        objects.set("key", "stored");
+        Data key = engine().toData("key");
+
+        for (int partition = 0; partition < 7; partition++) {
+            for (MapOperation call : List.of(
+                    new GetOperation("objects", key),
+                    new PutIfAbsentOperation("objects", key, engine().toData("other")))) {
+                objects.evictAll();
+                assertThat(engine().getOperationService()
+                                .<String>invokeOnPartition(MapService.SERVICE_NAME, call, partition))
+                        .succeedsWithin(PATIENCE)
+                        .isEqualTo("stored");
+            }
         }
     }
 

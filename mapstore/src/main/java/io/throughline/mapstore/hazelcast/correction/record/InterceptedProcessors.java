@@ -47,9 +47,7 @@ final class InterceptedProcessors implements RoutedStep.Route {
 
     /** Runs the processor on some keys of the partition, and leaves the changes where the next step looks for them. */
     static void processAll(State call, Collection<Data> keys) {
-        List<State> entries = keys.stream()
-                .map(key -> processed(call, key))
-                .toList();
+        List<State> entries = keys.stream().map(key -> processed(call, key)).toList();
         call.setToStore(entries.stream().filter(InterceptedProcessors::isPut).toList());
         call.setToRemove(entries.stream()
                 .filter(entry -> changeOf(entry) == EntryEventType.REMOVED)

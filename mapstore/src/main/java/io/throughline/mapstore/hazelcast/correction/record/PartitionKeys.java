@@ -20,8 +20,11 @@ import java.util.stream.Collectors;
 final class PartitionKeys {
 
     /** The operations of one call on one member share their collection of keys, which weak keys compare by identity. */
-    private static final Cache<Collection<Data>, Map<Integer, List<Data>>> BY_CALL =
-            Caffeine.newBuilder().weakKeys().weakValues().executor(Runnable::run).build();
+    private static final Cache<Collection<Data>, Map<Integer, List<Data>>> BY_CALL = Caffeine.newBuilder()
+            .weakKeys()
+            .weakValues()
+            .executor(Runnable::run)
+            .build();
 
     private PartitionKeys() {}
 
@@ -40,6 +43,7 @@ final class PartitionKeys {
 
     private static Map<Integer, List<Data>> byPartition(State state) {
         var partitions = state.getOperation().getNodeEngine().getPartitionService();
-        return BY_CALL.get(state.getKeys(), keys -> keys.stream().collect(Collectors.groupingBy(partitions::getPartitionId)));
+        return BY_CALL.get(
+                state.getKeys(), keys -> keys.stream().collect(Collectors.groupingBy(partitions::getPartitionId)));
     }
 }
